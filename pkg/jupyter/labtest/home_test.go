@@ -3,7 +3,9 @@
 package labtest
 
 import (
+	"encoding/json"
 	"fmt"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -12,6 +14,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 )
 
 // homeSays waits until the home page is in front and contains a text.
@@ -111,6 +114,54 @@ func TestHomeOffersThreePaths(t *testing.T) {
 	lab.until(10*time.Second, "see the paths", page+`.test(document.querySelector(".faultline-home-page").innerText)`)
 	lab.choose("Start the short path")
 	lab.showing(tourPath)
+}
+
+// placeLastBet skips the last bet of the lesson, which finishes it.
+func (p *Page) placeLastBet() {
+	p.lab.t.Helper()
+	var id string
+	for _, cell := range committed(p.lab.t, p.path).Cells {
+		for _, output := range cell.Outputs {
+			if strings.Contains(output.String(live.SceneMIME), `"answers":`) {
+				id = cell.ID
+			}
+		}
+	}
+	skip := inCell(p.toScene(id), `[data-tone="quiet"]`)
+	p.lab.until(30*time.Second, "see the last bet", skip)
+	p.lab.click("Just show me", skip)
+}
+
+// This class has few of the steps, and its student leaves one of them out at first.
+func TestHomeFollowsTheShortPathToItsMedal(t *testing.T) {
+	sample.Slow(t)
+	const last = "exercises/18a-questions.ipynb"
+	lab := Start(t, "go.mod", tourPath, startHere, last, exercise)
+	tour := committed(t, tourPath)
+	for _, cell := range tour.Cells {
+		for _, output := range cell.Outputs {
+			var scene struct{ Question string }
+			if json.Unmarshal([]byte(output.String(live.SceneMIME)), &scene) == nil {
+				cell.Metadata = map[string]any{"faultline_scenes": map[string]any{scene.Question: map[string]any{"guess": "x"}}}
+			}
+		}
+	}
+	if err := tour.Write(filepath.Join(lab.Dir, tourPath)); err != nil {
+		t.Fatal(err)
+	}
+	page := lab.Open(last)
+	page.Solve(committed(t, "solutions/18a-questions.ipynb"), strings.Clone)
+	page.Press("Verdict")
+	page.Says(3*time.Minute, "You have done 2 of the 3 steps of the short path.")
+	lab.click("Home", `jupyterapp.shell.currentWidget.node.querySelector(".jp-Toolbar .faultline-home")`)
+	lab.homeSays("✓ Why is a blockchain")
+	page.Screenshot("home-short-path")
+	lab.choose("Continue: ")
+	lab.showing(startHere).placeLastBet()
+	awaited[bool](lab, "return to the exercise", fmt.Sprintf(`jupyterapp.commands.execute("docmanager:open", {path: %q}).then(() => true)`, last))
+	lab.showing(last).Press("Verdict")
+	page.Says(2*time.Minute, "You have completed the short path.")
+	page.Screenshot("home-short-path-medal")
 }
 
 // A link to a heading that has been reworded leads to the anchor that keeps its old name.

@@ -86,13 +86,18 @@ export interface Course {
   hintsGiven(name: string, signal?: AbortSignal): Promise<Hints>;
   /** Restores the original notebook, and returns a sentence that names the backup. */
   reset(path: string): Promise<string>;
+  /** Reports whether a lesson is done. The notebook is given if it is open, because it may have unsaved bets. */
+  isLessonDone?(path: string, notebook?: Content): Promise<boolean>;
+  /** Returns the address of a lesson's plain page, if there is one. */
+  pageOf?(path: string): string | undefined;
 }
 
 /** The output of `faultline list --json`. */
 export type Inventory = { notebooks: Lesson[]; exercises: Exercise[]; next: string; unreadable?: Unreadable[] };
 /** A notebook that was skipped. The problem is part of a sentence, and the remedy is a whole one. */
 export type Unreadable = { path: string; problem: string; remedy: string };
-export type Lesson = { path: string; title: string };
+/** Only the lab knows whether a lesson of the short path is done. */
+export type Lesson = { path: string; title: string; isDone?: boolean };
 export type Exercise = {
   name: string;
   title: string;

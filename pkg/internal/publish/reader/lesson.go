@@ -194,6 +194,11 @@ func (l *lesson) editLink(cell *notebook.Cell) string {
 }
 
 func (w *writer) writeLessons() error {
+	exercises, err := w.exercises()
+	if err != nil {
+		return err
+	}
+	steps := w.shortPath(exercises)
 	for i, l := range w.lessons {
 		text := &prose{link: w.link, folder: path.Dir(l.path), pictures: l.pictures}
 		var questions []question
@@ -209,12 +214,15 @@ func (w *writer) writeLessons() error {
 		}
 		if i+1 < len(w.lessons) && w.lessons[i+1].isFurther() == l.isFurther() {
 			data["Next"] = w.lessons[i+1]
-			if next := w.lesson(w.paths.Short.after(l.path)); next != w.lessons[i+1] {
-				data["NextOnShortPath"] = next
-			}
 		}
 		if warmUp := w.link(warmUpPath); l.path == startPath && warmUp != "" { // it has no page, but comes before 01
 			data["Next"] = &lesson{Title: "The warm-up, in the lab", Page: warmUp}
+		}
+		if k := slices.IndexFunc(steps, func(s step) bool { return s.Path == l.path }); k >= 0 && k+1 < len(steps) {
+			onPath := &lesson{Title: steps[k+1].Title, Page: w.link(steps[k+1].Path)}
+			if next, _ := data["Next"].(*lesson); next == nil || next.Page != onPath.Page {
+				data["NextOnShortPath"] = onPath
+			}
 		}
 		for k, cell := range l.notebook.Cells {
 			if file := l.codeFile(k); file != "" {

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/faultline-go/faultline/pkg/internal/publish/frontend"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 )
 
 // coursePath is a path through the course.
@@ -24,10 +25,39 @@ func (w *writer) readPaths() error {
 	return json.Unmarshal(data, &w.paths)
 }
 
-// after returns the step that follows a notebook, or "" if there is none.
-func (p coursePath) after(notebook string) string {
-	if i := slices.Index(p.Steps, notebook); i >= 0 && i+1 < len(p.Steps) {
-		return p.Steps[i+1]
+// step is a lesson or an exercise of the short path.
+type step struct {
+	Path    string `json:"path"`
+	Title   string `json:"title"`
+	Address string `json:"address"`
+	Bet     string `json:"bet"` // the question that finishes a lesson
+}
+
+// shortPath returns the steps of the short path that this site has.
+func (w *writer) shortPath(exercises []exerciseLink) []step {
+	steps := []step{}
+	for _, path := range w.paths.Short.Steps {
+		if l := w.lesson(path); l != nil {
+			steps = append(steps, step{path, l.Title, w.address(path), l.lastBet()})
+		} else if i := slices.IndexFunc(exercises, func(e exerciseLink) bool { return e.Address == labAddress(path) }); i >= 0 {
+			steps = append(steps, step{path, "Exercise " + exercises[i].Title, exercises[i].Address, ""})
+		}
 	}
-	return ""
+	return steps
+}
+
+// lastBet returns the question of the last multiple-choice bet, or "", as in components/home/lessons.js.
+func (l *lesson) lastBet() (question string) {
+	for _, cell := range l.notebook.Cells {
+		for _, output := range cell.Outputs {
+			var bet struct {
+				Question string
+				Answers  []string
+			}
+			if json.Unmarshal([]byte(output.String(live.SceneMIME)), &bet) == nil && len(bet.Answers) > 0 {
+				question = bet.Question
+			}
+		}
+	}
+	return question
 }

@@ -41,7 +41,7 @@ func (w *writer) writeRoot() error {
 		"Description": "Faultline is a laboratory and a course on distributed systems, from lost messages to Raft, PBFT and Bitcoin.",
 		"Parts":       w.parts(exercises), "Exercises": exercises, "Start": w.address(startPath), "Quiz": w.address(quizPath),
 	}
-	data["Paths"] = w.paths
+	data["Paths"], data["Steps"] = w.paths, w.shortPath(exercises)
 	data["Sequel"] = cellAnchor(rootScene + "-end")
 	if w.Public {
 		data["Syllabus"], data["Commands"] = w.address("docs/learn/course.md"), w.address("docs/reference/commands.md")

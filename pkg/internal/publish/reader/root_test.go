@@ -66,10 +66,27 @@ func TestThePagesOfferTheShortPath(t *testing.T) {
 	}
 	wantAll(t, readFile(t, dir, folder, "06-cap.html"),
 		`rel="next" href="07-two-generals.html"`, `href="10-raft.html"><small>Next on the short path`)
-	for _, name := range []string{"05-byzantine-failures", "07-two-generals", "10-raft"} { // this site lacks 13
+	for _, name := range []string{"05-byzantine-failures", "07-two-generals", "10-raft"} {
 		if strings.Contains(readFile(t, dir, folder, name+".html"), "Next on the short path") {
 			t.Errorf("%s offers a second way", name)
 		}
+	}
+}
+
+func TestTheShortPathLeadsThroughItsExercises(t *testing.T) {
+	empty := &fstest.MapFile{Data: []byte(`{"cells": [], "nbformat": 4, "nbformat_minor": 5}`)}
+	lab := fstest.MapFS{"exercises/02a-failure-detector.ipynb": empty, "exercises/18a-questions.ipynb": empty}
+	dir := writeCourse(t, Site{Lab: lab}, map[string]*notebook.Notebook{
+		"02-partial-failures.ipynb": {}, "03-unreliable-networks.ipynb": {},
+		"17-eventual-consistency.ipynb": {}, "17.2-total-order.ipynb": {}, "18-questions-to-consider.ipynb": {},
+	})
+	for name, want := range map[string]string{
+		"02-partial-failures":      `class="short" href="../lab/index.html?path=exercises/02a-failure-detector.ipynb"`,
+		"17-eventual-consistency":  `rel="next" href="17.2-total-order.html"`,
+		"17.2-total-order":         `rel="next" href="18-questions-to-consider.html"`,
+		"18-questions-to-consider": `class="short" href="../lab/index.html?path=exercises/18a-questions.ipynb"`,
+	} {
+		wantAll(t, readFile(t, dir, folder, name+".html"), want)
 	}
 }
 

@@ -1,5 +1,7 @@
 // The student's place in the course: what is finished, and what comes next.
 
+import paths from "./paths.json" with { type: "json" };
+
 /** @import { Exercise, Inventory, Lesson } from "../../host.js" */
 
 /** @type {(path: string) => string} Returns "17.2" for notebooks/17.2-total-order.ipynb, and "03a" for 03a-exactly-once. */
@@ -27,8 +29,43 @@ export const isFurther = ({ path }) => path.startsWith("notebooks/further/");
 /** @type {(inventory: Inventory) => Exercise[]} Returns the exercises that the student has been given. */
 export const assigned = ({ exercises }) => exercises.filter(({ path }) => path);
 
-/** @type {(inventory: Inventory) => Exercise[]} Also returns those that have earned points, wherever their notebooks are now. */
-export const counted = ({ exercises }) => exercises.filter(({ path, best }) => path || best > 0);
+/** @type {(exercise: Exercise) => string} Returns its path in the course, wherever the student keeps it. */
+const stepOf = ({ name }) => `exercises/${name}.ipynb`;
+
+/** @type {(exercise: Exercise) => boolean} */
+export const isStep = (exercise) => paths.short.steps.includes(stepOf(exercise));
+
+/** @type {(inventory: Inventory) => boolean} The student has all the exercises of the short path, and no points in others. */
+export const takesShortPath = (inventory) =>
+  assigned(inventory).filter(isStep).length === paths.short.steps.filter((s) => s.startsWith("exercises/")).length &&
+  inventory.exercises.every((e) => isStep(e) || isQuiz(e) || e.best === 0);
+
+/** @type {(inventory: Inventory) => Exercise[]} Returns the exercises of the student's path, even if their notebooks have gone. */
+export const counted = (inventory) =>
+  inventory.exercises.filter(takesShortPath(inventory) ? isStep : ({ path, best }) => path || best > 0);
+
+/** @type {(inventory: Inventory) => (Lesson & {name?: string})[]} Returns the steps of the short path that the student has. */
+export const shortPath = (inventory) =>
+  paths.short.steps.flatMap((step) => {
+    const e = assigned(inventory).find((e) => stepOf(e) === step);
+    return e ? [{ ...e, title: labelOf(e), isDone: isDone(e) }] : inventory.notebooks.filter((l) => l.path === step);
+  });
+
+/** @type {(inventory: Inventory) => boolean} A class may lack steps of the short path, but not its first or its last. */
+export const hasCompletedShortPath = (inventory) => {
+  const steps = shortPath(inventory);
+  return (
+    steps[0]?.path === paths.short.steps[0] &&
+    steps.every((step) => step.isDone) &&
+    inventory.exercises.some((e) => stepOf(e) === paths.short.steps.at(-1) && isDone(e))
+  );
+};
+
+/** @type {(inventory: Inventory, name: string) => Lesson | undefined} Returns the first unfinished step after an exercise, or else before it. */
+export const stepAfter = (inventory, name) => {
+  const steps = shortPath(inventory);
+  return [...steps.slice(steps.findIndex((step) => step.name === name) + 1), ...steps].find((step) => !step.isDone);
+};
 
 /**
  * Returns the lesson that an exercise belongs to. Two lessons have the number 00: the quiz
@@ -44,7 +81,8 @@ export const lessonOf = ({ notebooks }, exercise) => {
 export const summary = (inventory) => {
   const all = counted(inventory),
     sum = (/** @type {"best" | "points"} */ field) => all.reduce((total, e) => total + e[field], 0);
-  return `Whole course: ${all.filter(isDone).length} of ${all.length} exercises finished; ${sum("best")} of ${sum("points")} points.`;
+  const path = takesShortPath(inventory) ? "Short path" : "Whole course";
+  return `${path}: ${all.filter(isDone).length} of ${all.length} exercises finished; ${sum("best")} of ${sum("points")} points.`;
 };
 
 /**

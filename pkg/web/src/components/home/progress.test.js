@@ -1,6 +1,9 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { following, lessonOf, summary } from "./progress.js";
+import { sceneType } from "../../outputs.js";
+import { hasLastBet } from "./lessons.js";
+import paths from "./paths.json" with { type: "json" };
+import { following, hasCompletedShortPath, lessonOf, stepAfter, summary } from "./progress.js";
 
 const exercise = (name, lesson, best, path = name + ".ipynb") => ({ name, lesson, best, path, points: 100 });
 const inventory = {
@@ -43,4 +46,47 @@ test("points count even if the exercise's notebook has been moved away", () => {
 test("no exercise belongs to further reading", () => {
   const notebooks = [{ path: "notebooks/00-start-here.ipynb" }, { path: "notebooks/further/00-more.ipynb" }];
   assert.equal(lessonOf({ notebooks }, exercise("00c-warm-up", "00", 0)), notebooks[0]);
+});
+
+/** Returns the short path and 03a. The steps whose paths match are done, and those that match missing are left out. */
+const course = (done, missing = /^$/) => {
+  const all = [...paths.short.steps, "exercises/03a-once.ipynb"].filter((path) => !missing.test(path));
+  return {
+    notebooks: all.filter((path) => path.startsWith("notebooks/")).map((path) => ({ path, isDone: done.test(path) })),
+    exercises: all
+      .filter((path) => path.startsWith("exercises/"))
+      .map((path) => exercise(path.match(/\/(.*)\./)[1], "", done.test(path) ? 100 : 0, path)),
+  };
+};
+
+test("the summary counts the short path until another exercise earns points", () => {
+  assert.equal(summary(course(/00c/)), "Short path: 1 of 3 exercises finished; 100 of 300 points.");
+  assert.match(summary(course(/00c|03a/)), /^Whole course: 2 of 4/);
+  assert.match(summary(course(/00c/, /18a/)), /^Whole course: 1 of 3/);
+});
+
+test("the step after an exercise is unfinished, and the path wraps around", () => {
+  assert.match(stepAfter(course(/00c/), "00c-warm-up").path, /\/01-/);
+  assert.match(stepAfter(course(/02a|03-/), "02a-failure-detector").path, /\/04-/);
+  assert.match(stepAfter(course(/\/00|18a/), "18a-questions").path, /\/01-/);
+});
+
+test("the short path is complete when all the steps that the class has are done", () => {
+  assert.ok(hasCompletedShortPath(course(/./)));
+  assert.ok(hasCompletedShortPath(course(/./, /02a/)));
+  assert.ok(!hasCompletedShortPath(course(/^(?!.*06-cap)/)));
+  assert.ok(!hasCompletedShortPath(course(/./, /18a/)));
+  assert.ok(!hasCompletedShortPath(course(/./, /notebooks/)));
+});
+
+test("a lesson is done with the last bet that it still has", () => {
+  const cell = (question, answers, bet) => ({
+    outputs: [{ data: { [sceneType]: JSON.stringify({ question, answers }) } }],
+    metadata: { faultline_scenes: { [question]: bet } },
+  });
+  const placed = cell("A", ["x"], { guess: "x" });
+  assert.ok(!hasLastBet({ cells: [placed, cell("B", ["x"])] }));
+  assert.ok(hasLastBet({ cells: [cell("B", ["x"]), cell("C", ["x"], { goals: [] })] }), "skipping a bet counts");
+  assert.ok(hasLastBet({ cells: [placed, cell("a scene without answers"), {}] }));
+  assert.ok(!hasLastBet({ cells: [{}] }) && !hasLastBet(undefined));
 });

@@ -3,20 +3,25 @@
 import { button, html } from "../../dom.js";
 import { messageOf } from "../../errors.js";
 import { link, unreadable } from "../exercise/views.js";
-import paths from "./paths.json";
+import paths from "./paths.json" with { type: "json" };
 import {
   assigned,
   counted,
   following,
+  hasCompletedShortPath,
   isDone,
   isFurther,
   isProject,
   isQuiz,
   isReference,
+  isStep,
   labelOf,
   lessonOf,
   numberOf,
+  shortPath,
+  stepAfter,
   summary,
+  takesShortPath,
 } from "./progress.js";
 
 /** @import { Exercise, Inventory, Lesson } from "../../host.js" */
@@ -46,17 +51,33 @@ const meter = (inventory) =>
     ),
   );
 
+/** @type {(inventory: Inventory) => string} */
+const standing = (inventory) => {
+  if (hasCompletedShortPath(inventory)) return "You have completed the short path.";
+  const steps = shortPath(inventory),
+    done = steps.filter((step) => step.isDone).length;
+  return done > 0 && done < steps.length ? `You have done ${done} of the ${steps.length} steps of the short path.` : "";
+};
+
+/** @type {(inventory: Inventory) => {text: string, label: string, first: string}} Continues at the first unfinished step. */
+const shortOffer = (inventory) => {
+  const text = standing(inventory),
+    next = shortPath(inventory).find((step) => !step.isDone);
+  if (text && next) return { text, label: `Continue: ${next.title}`, first: next.path };
+  return { text: text || paths.short.text, label: "Start the short path", first: tour };
+};
+
 /** @type {(inventory: Inventory, open: Open) => HTMLElement} */
-const offers = ({ notebooks }, open) =>
+const offers = (inventory, open) =>
   html(
     "div",
     { class: "faultline-paths" },
     ...[
       { ...paths.evening, label: "Start the tour", first: tour },
-      { ...paths.short, label: "Start the short path", first: tour },
+      { ...paths.short, ...shortOffer(inventory) },
       { ...paths.full, label: "Start the course", first: start },
     ]
-      .filter(({ first }) => notebooks.some(({ path }) => path === first))
+      .filter(({ first }) => [...inventory.notebooks, ...inventory.exercises].some(({ path }) => path === first))
       .map(({ title, time, text, label, first }) =>
         html(
           "section",
@@ -111,9 +132,9 @@ const outline = (inventory, visited, open) => {
   const lessonRow = (lesson) =>
     row(
       [
-        link(lesson.title, () => open(lesson.path)),
+        link(lesson.isDone ? `✓ ${lesson.title}` : lesson.title, () => open(lesson.path)),
         paths.short.steps.includes(lesson.path) ? html("span", { class: "faultline-short" }, "short path") : "",
-        visited.includes(lesson.path) ? html("span", { class: "faultline-visited" }, "opened") : "",
+        visited.includes(lesson.path) && !lesson.isDone ? html("span", { class: "faultline-visited" }, "opened") : "",
       ],
       chips((e) => lessonOf(inventory, e) === lesson),
     );
@@ -203,26 +224,38 @@ export class Home {
   }
 }
 
+/** @type {(inventory: Inventory, finished: Exercise, open: Open) => (HTMLElement | string)[]} */
+const onwardInCourse = (inventory, finished, open) => {
+  const next = following(inventory, finished.name);
+  if (!next) return ["You have finished every exercise."];
+  const afterQuiz = isQuiz(finished) && inventory.notebooks.find(({ path }) => path === start); // its reader has learned no Go yet
+  const afterWarmUp = finished.name === warmUp && inventory.notebooks.find(({ path }) => numberOf(path) === "01"); // that lesson has no exercise
+  const lesson = afterQuiz || afterWarmUp || lessonOf(inventory, next);
+  return lesson && lesson !== lessonOf(inventory, finished)
+    ? [
+        mainButton(`Next lesson: ${lesson.title}`, () => open(lesson.path)),
+        link(`Skip to exercise ${labelOf(next)}`, () => open(next.path)),
+      ]
+    : [mainButton(`Next exercise: ${labelOf(next)}`, () => open(next.path))];
+};
+
+/** @type {(inventory: Inventory, finished: Exercise, open: Open) => (HTMLElement | string)[]} */
+const onward = (inventory, finished, open) => {
+  if (!isStep(finished) || !takesShortPath(inventory)) return onwardInCourse(inventory, finished, open);
+  const step = stepAfter(inventory, finished.name);
+  if (step) return [mainButton(`Next ${"name" in step ? "exercise" : "lesson"}: ${step.title}`, () => open(step.path))];
+  const next = assigned(inventory).find((e) => !isDone(e) && !isQuiz(e));
+  return next ? [mainButton(`Go on with the full course: exercise ${labelOf(next)}`, () => open(next.path))] : [];
+};
+
 /**
  * Congratulates the student on full points, and offers the next step. It also offers our solution, if that has a path.
  * @type {(inventory: Inventory, name: string, solution: string, open: Open) => HTMLElement[]}
  */
 export const achievement = (inventory, name, solution, open) => {
-  const finished = inventory.exercises.find((e) => e.name === name),
-    next = following(inventory, name);
+  const finished = inventory.exercises.find((e) => e.name === name);
   if (!finished) return [];
-  const afterQuiz = isQuiz(finished) && inventory.notebooks.find(({ path }) => path === start); // its reader has learned no Go yet
-  const afterWarmUp = name === warmUp && inventory.notebooks.find(({ path }) => numberOf(path) === "01"); // that lesson has no exercise
-  const lesson = next && (afterQuiz || afterWarmUp || lessonOf(inventory, next));
-  /** @type {(HTMLElement | string)[]} */
-  const steps = !next
-    ? ["You have finished every exercise."]
-    : lesson && lesson !== lessonOf(inventory, finished)
-      ? [
-          mainButton(`Next lesson: ${lesson.title}`, () => open(lesson.path)),
-          link(`Skip to exercise ${labelOf(next)}`, () => open(next.path)),
-        ]
-      : [mainButton(`Next exercise: ${labelOf(next)}`, () => open(next.path))];
+  const steps = onward(inventory, finished, open);
   if (solution) steps.push(link("Compare with our solution", () => open(solution)));
   const medal = html("div", { class: "faultline-medal" }, "✓");
   medal.setAttribute("aria-hidden", "true");
@@ -235,6 +268,7 @@ export const achievement = (inventory, name, solution, open) => {
         "div",
         { class: "faultline-praise" },
         html("h2", {}, `You finished ${labelOf(finished)} with all ${finished.points} points`),
+        isStep(finished) ? html("p", {}, html("strong", {}, standing(inventory))) : "",
         meter(inventory),
         html("div", { class: "faultline-steps" }, ...steps),
       ),

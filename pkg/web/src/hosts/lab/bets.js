@@ -1,18 +1,14 @@
 // Carries a reader's bets into the latest version of a notebook, by the rules of
 // pkg/internal/classroom/update/bets.go.
 
+import { scenesOf } from "../../components/home/lessons.js";
 import { keepBet } from "../../components/scene/earlier.js";
-import { parse, sceneType, textOf } from "../../outputs.js";
+import { textOf } from "../../outputs.js";
 
 const key = "faultline_scenes";
 
-/** @type {(cell: Content, question: string) => Content} Returns the scene among a cell's outputs that asks a question. */
-const sceneOf = (cell, question) =>
-  (cell.outputs ?? [])
-    .filter((/** @type {Content} */ { data }) => data?.[sceneType])
-    .map((/** @type {Content} */ { data }) => data[sceneType])
-    .map((/** @type {unknown} */ scene) => parse(Array.isArray(scene) ? textOf(scene) : scene))
-    .find((/** @type {Content} */ scene) => scene.question === question);
+/** @type {(cell: Content, question: string) => Content | undefined} Returns the scene among a cell's outputs that asks a question. */
+const sceneOf = (cell, question) => scenesOf(cell).find((scene) => scene.question === question);
 
 /** @type {(from: Content, to: Content, question: string) => boolean} */
 const offersSameBet = (from, to, question) => {

@@ -18,6 +18,7 @@ import { withBets, withGuesses } from "./bets.js";
 import { carryParts, openParts, readParts } from "./carry.js";
 import { exerciseOf, sendCells } from "./cells.js";
 import { homeCommand } from "./home.js";
+import { listWithLessons } from "./inventory.js";
 import { ended, isPending } from "./setup.js";
 
 /** @import { JupyterFrontEnd, JupyterFrontEndPlugin } from "@jupyterlab/application" */
@@ -148,6 +149,12 @@ export const exercisesPlugin = (courseOf, counts) => {
     const openBeside = (notebook) => (/** @type {string} */ path) =>
       app.commands.execute("docmanager:open", { path, options: { ref: notebook.id, mode: "tab-after" } });
 
+    /** Opens a lesson as a plain page if it has one. @param {NotebookPanel} notebook */
+    const goOnFrom = (notebook) => (/** @type {string} */ path) => {
+      const page = course.pageOf?.(path);
+      return page ? location.assign(page) : openBeside(notebook)(path);
+    };
+
     /** @type {WeakMap<NotebookPanel, Attention>} */
     const notebooks = new WeakMap();
 
@@ -175,11 +182,11 @@ export const exercisesPlugin = (courseOf, counts) => {
         const mark = outdatedMark(notebook, () => judged !== judgedText(copies.shown()));
         if (isOutdated || !allPassed(outputs) || isSolution(notebook)) return [mark, ...shown];
         const exercise = exerciseOf(notebook);
-        return course.list(signal).then(
+        return listWithLessons(app, course, signal).then(
           (inventory) => {
             const name = findExercise(inventory.exercises, exercise)?.name ?? exercise;
             const solution = textOf(offer?.[solutionType]);
-            return [mark, ...achievement(inventory, name, solution, openBeside(notebook)), ...shown];
+            return [mark, ...achievement(inventory, name, solution, goOnFrom(notebook)), ...shown];
           },
           (error) => [mark, ...shown, html("p", {}, `The course cannot be listed: ${messageOf(error)}`)],
         );

@@ -7,6 +7,7 @@ import { NotebookPanel } from "@jupyterlab/notebook";
 import { Widget } from "@lumino/widgets";
 import { Visits } from "../../components/home/progress.js";
 import { Home } from "../../components/home/view.js";
+import { listWithLessons } from "./inventory.js";
 import { earlyCourse } from "./setup.js";
 
 /** @import { JupyterFrontEnd, JupyterFrontEndPlugin } from "@jupyterlab/application" */
@@ -67,7 +68,7 @@ export const homePlugin = (courseOf, opensAtStart, followsLastTab) => {
             ({ lessons: notebooks, warmUp }) =>
               notebooks && this.home.show({ notebooks, exercises: [], next: "" }, visits.paths, open, { warmUp }),
           )
-          .then(() => course.list())
+          .then(() => listWithLessons(app, course))
           .then((inventory) => this.home.show(inventory, visits.paths, open))
           .catch((error) => this.home.fail(error));
       }

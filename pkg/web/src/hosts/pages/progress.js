@@ -56,6 +56,9 @@ export const storedUnder = (prefix) => {
   }
 };
 
+/** @param {string} page */
+export const hasBetsOn = (page) => storedUnder(keyOf("", page)).length > 0;
+
 /**
  * Lists, at the end of the page, the stored bets on other questions than these.
  * @param {string[]} asked
@@ -87,11 +90,12 @@ const markContents = (links, scenes) => {
 
 /**
  * Marks the parts in the table of contents, and puts the reader's score at the end of the page.
+ * It counts only scenes, so it is for a tour without plain bets.
  * @param {HTMLAnchorElement[]} links those of the table of contents
  */
 export const showProgress = (links) => {
   const score = html("p", { class: "score text" });
-  if (count(".faultline-scene") < 2) return;
+  if (count(".faultline-scene") < 2 || count(".lesson:not(.tour), .faultline-bet") > 0) return;
   document.querySelector(".neighbours")?.before(score);
   const update = () => {
     const scenes = [...document.querySelectorAll(".faultline-scene")]; // Bet again replaces a scene

@@ -3,11 +3,13 @@
 import { judgedText } from "../../components/exercise/judged.js";
 import { findExercise } from "../../components/exercise/recognise.js";
 import { checksIn, shareOf } from "../../components/exercise/verdict.js";
+import { hasLastBet, lastBet } from "../../components/home/lessons.js";
 import { hash } from "../../components/outdated/fingerprint.js";
 import * as quiz from "../../components/quiz/verdict.js";
 import { html } from "../../dom.js";
 import { backupPath, exerciseIn } from "../lab/documents.js";
-import { course, getJSON, note, progress, published } from "./course.js";
+import { hasBetsOn, progressOf } from "../pages/progress.js";
+import { course, getJSON, note, plainPageOf, progress, published } from "./course.js";
 import { hintsTaken, nextExercise, nextHints, pointsOf, withVerdict } from "./progress.js";
 import { executeOnce } from "./session.js";
 
@@ -120,6 +122,16 @@ export const courseOf = ({ serviceManager: { contents } }, stored) => {
         edited: await timeOfEdit(await stored(path)),
       }));
       return { notebooks: course.notebooks, exercises, next: nextExercise(await Promise.all(states)) };
+    },
+
+    pageOf: plainPageOf,
+
+    async isLessonDone(path, notebook) {
+      if (hasLastBet(notebook ?? (await stored(path))?.content)) return true;
+      const address = plainPageOf(path),
+        page = address && new URL(address).pathname;
+      if (!page || !hasBetsOn(page)) return false; // without downloading the lesson
+      return Boolean(progressOf(page).get(lastBet(await getJSON(`files/${path}`))));
     },
 
     async grade(path, signal) {
