@@ -60,7 +60,7 @@ var outline = []struct {
 		{"15-replication", "Keep copies of data on several servers without losing a confirmed write."},
 		{"16-timing-models", "Delay messages so that a protocol never decides, and then try two ways out."},
 		{"17-eventual-consistency", "Spread updates by gossip, and merge copies that have changed independently."},
-		{"17.2-total-order", "Sell ten seats at three desks, which needs one order for all requests."},
+		{"17.2-total-order", "Sell three seats at three desks, which needs one order for all requests."},
 	}},
 	{lastPart, [][2]string{
 		{"18-questions-to-consider", "Answer four questions about blockchains with experiments."},
