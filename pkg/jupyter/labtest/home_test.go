@@ -153,13 +153,13 @@ func TestHomeFollowsTheShortPathToItsMedal(t *testing.T) {
 	page.Solve(committed(t, "solutions/18a-questions.ipynb"), strings.Clone)
 	page.Press("Verdict")
 	page.Says(3*time.Minute, "You have done 2 of the 3 steps of the short path.")
-	lab.click("Home", `jupyterapp.shell.currentWidget.node.querySelector(".jp-Toolbar .faultline-home")`)
+	page.Save()
+	page.Command("application:close-all") // Home follows the last tab
 	lab.homeSays("✓ Why is a blockchain")
 	page.Screenshot("home-short-path")
 	lab.choose("Continue: ")
 	lab.showing(startHere).placeLastBet()
-	awaited[bool](lab, "return to the exercise", fmt.Sprintf(`jupyterapp.commands.execute("docmanager:open", {path: %q}).then(() => true)`, last))
-	lab.showing(last).Press("Verdict")
+	lab.turnTo(last).Press("Verdict")
 	page.Says(2*time.Minute, "You have completed the short path.")
 	page.Screenshot("home-short-path-medal")
 }

@@ -7,22 +7,25 @@ import { progressOf, storedUnder } from "./progress.js";
 
 const root = new URL(".", location.href);
 
-/** @type {(path: string) => Promise<Content | undefined>} Returns the notebook that JupyterLite has stored, if any. */
-const copyInLab = (path) =>
+/** @type {(request: IDBRequest) => Promise<any>} */
+const resultOf = (request) =>
   new Promise((resolve, reject) => {
-    const opening = indexedDB.open(`JupyterLite Storage - ${root.pathname}`);
-    opening.onupgradeneeded = () => opening.transaction?.abort(); // only the lab creates its database
-    opening.onerror = reject;
-    opening.onsuccess = () => {
-      const database = opening.result,
-        request =
-          database.objectStoreNames.contains("files") && database.transaction("files").objectStore("files").get(path);
-      database.close(); // after the request has ended
-      if (!request) return resolve(undefined);
-      request.onsuccess = () => resolve(request.result?.content);
-      request.onerror = reject;
-    };
+    request.onsuccess = () => resolve(request.result);
+    request.onerror = reject;
   });
+
+/** @type {(path: string) => Promise<Content | undefined>} Returns the notebook that JupyterLite has stored, if any. */
+const copyInLab = async (path) => {
+  const name = `JupyterLite Storage - ${root.pathname}`;
+  // Opening would create the database, and a page that is left meanwhile can keep the lab waiting for it.
+  if (!(await indexedDB.databases()).some((database) => database.name === name)) return undefined;
+  const database = await resultOf(indexedDB.open(name));
+  try {
+    return (await resultOf(database.transaction("files").objectStore("files").get(path)))?.content;
+  } finally {
+    database.close();
+  }
+};
 
 /** @param {Step} step */
 export const isStepDone = async ({ path, address, bet }) => {
