@@ -18,6 +18,7 @@ const resultOf = (request) =>
 const copyInLab = async (path) => {
   const name = `JupyterLite Storage - ${root.pathname}`;
   // Opening would create the database, and a page that is left meanwhile can keep the lab waiting for it.
+  // eslint-disable-next-line browsers/supported -- without it, only the bets of the plain pages count
   if (!(await indexedDB.databases()).some((database) => database.name === name)) return undefined;
   const database = await resultOf(indexedDB.open(name));
   try {
