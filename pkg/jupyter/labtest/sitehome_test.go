@@ -42,8 +42,8 @@ func TestBothHomePagesOfASiteKnowWhereTheReaderIs(t *testing.T) {
 	lab.until(time.Minute, "see three ticks", `[...document.querySelectorAll(".lessons .done")].map(a => a.href.match(/\/(\d+c?)-/)[1]).join() === "00,00c,02"`)
 	page.Window(1366, 2000)
 	lab.snapshot("site-root-ticks")
-	read("lab/index.html", "Kernel") // a menu
-	awaited[bool](lab, "open Home", `jupyterapp.restored.then(() => jupyterapp.commands.execute("faultline:home")).then(() => true)`)
+	lab.follow(warmUp)
+	lab.click("Home", `jupyterapp.shell.currentWidget.node.querySelector(".jp-Toolbar .faultline-home")`)
 	lab.homeSays("You have done 3 of the 17 steps")
 	lab.homeSays("✓ 02 ")
 	lab.snapshot("site-home-ticks")
