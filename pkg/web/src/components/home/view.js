@@ -59,12 +59,12 @@ const standing = (inventory) => {
   return done > 0 && done < steps.length ? `You have done ${done} of the ${steps.length} steps of the short path.` : "";
 };
 
-/** @type {(inventory: Inventory) => {text: string, label: string, first: string}} Continues at the first unfinished step. */
+/** @type {(inventory: Inventory) => {text: string, label: string, first: string, isBegun?: boolean}} Continues at the first unfinished step. */
 const shortOffer = (inventory) => {
   const text = standing(inventory),
     next = shortPath(inventory).find((step) => !step.isDone);
-  if (text && next) return { text, label: `Continue: ${next.title}`, first: next.path };
-  return { text: text || paths.short.text, label: "Start the short path", first: tour };
+  if (text && next) return { text, label: `Continue: ${next.title}`, first: next.path, isBegun: true };
+  return { text: text || paths.short.text, label: text ? "Take it again" : "Start the short path", first: tour };
 };
 
 /** @type {(inventory: Inventory, open: Open) => HTMLElement} */
@@ -73,15 +73,15 @@ const offers = (inventory, open) =>
     "div",
     { class: "faultline-paths" },
     ...[
-      { ...paths.evening, label: "Start the tour", first: tour },
+      { ...paths.evening, label: "Start the tour", first: tour, isBegun: false },
       { ...paths.short, ...shortOffer(inventory) },
       { ...paths.full, label: "Start the course", first: start },
     ]
       .filter(({ first }) => [...inventory.notebooks, ...inventory.exercises].some(({ path }) => path === first))
-      .map(({ title, time, text, label, first }) =>
+      .map(({ title, time, text, label, first, isBegun }) =>
         html(
           "section",
-          { class: "faultline-path" },
+          { class: isBegun ? "faultline-path faultline-begun" : "faultline-path" },
           html("h2", {}, title),
           html("p", {}, html("strong", {}, `${time}. `), text),
           mainButton(label, () => open(first)),
