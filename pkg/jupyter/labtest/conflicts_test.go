@@ -36,7 +36,7 @@ func TestTwoLabsOnOneClone(t *testing.T) {
 			await new Promise((later) => setTimeout(later));
 			return read;
 		};
-		dispatchEvent(new Event("focus"));
+		dispatchEvent(new Event("focus")); // scripted: it stages a race, which a hand cannot time
 	})`)
 	first.expectOnDisk("second edit")
 
