@@ -64,7 +64,12 @@ const shortOffer = (inventory) => {
   const text = standing(inventory),
     next = shortPath(inventory).find((step) => !step.isDone);
   if (text && next) return { text, label: `Continue: ${next.title}`, first: next.path, isBegun: true };
-  return { text: text || paths.short.text, label: text ? "Take it again" : "Start the short path", first: tour };
+  const rule = "A lesson is ticked after its last bet.";
+  return {
+    text: text || `${paths.short.text} ${rule}`,
+    label: text ? "Take it again" : "Start the short path",
+    first: tour,
+  };
 };
 
 /** @type {(inventory: Inventory, open: Open) => HTMLElement} */
