@@ -152,7 +152,7 @@ func TestNineGuessesInTenAreRight(t *testing.T) {
 				t.Errorf("%d guesses are right, and %d wrong", y.right, y.wrong)
 			}
 			manual, err := os.ReadFile(filepath.Join("..", "..", "docs", "learn", "course.md"))
-			row := fmt.Sprintf("| %d | %d | %d | %d |", y.right+y.wrong+y.none, y.right, y.wrong, y.none)
+			row := fmt.Sprintf("%d of %d guesses", y.wrong, y.right+y.wrong)
 			if name == "fresh" && (err != nil || !strings.Contains(string(manual), row)) {
 				t.Errorf("docs/learn/course.md must have the figures %s (%v)", row, err)
 			}
