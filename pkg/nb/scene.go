@@ -236,7 +236,7 @@ func (o SceneOptions) check(processes int) error {
 	isPuzzle := o.Question != "" && o.Answers == nil && o.Chart == nil
 	switch {
 	case !isBet && !isGuess && !isPuzzle:
-		return errors.New("it needs a Question and two to four Answers")
+		return errors.New("it needs a Question, with two to four Answers for a bet or none for a puzzle, or else a Chart alone")
 	case o.End == nil:
 		return errors.New("it needs the function End, which finds the right answer in the finished run")
 	case !slices.Contains([]string{"", "coin", "block", "runner"}, o.Messages):
