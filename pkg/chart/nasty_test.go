@@ -8,6 +8,8 @@ import (
 	"strings"
 	"sync"
 	"testing"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // nasty are charts at the ends of what is allowed: long texts, many series and
@@ -58,6 +60,7 @@ func newNasty() map[string]*Picture {
 // TestNasty draws them: without a panic, small, sound, and the same the second
 // time.
 func TestNasty(t *testing.T) {
+	sample.Slow(t)
 	for name, p := range nasty() {
 		t.Run(name, func(t *testing.T) {
 			if err := p.Err(); err != nil {

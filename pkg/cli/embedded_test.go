@@ -20,6 +20,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
 	"github.com/faultline-go/faultline/pkg/internal/publish/notices"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/committed"
 )
 
@@ -55,6 +56,7 @@ const sampleExercise = "pkg/internal/classroom/folder/sample/exercises/07x-two-p
 
 // TestEmbeddedSources compares what the program embeds with what a class gets.
 func TestEmbeddedSources(t *testing.T) {
+	sample.Slow(t)
 	embedded, size := embeddedIn(t, clone), 0
 	for _, name := range layout.LessonsIn(embedded) { // a reader's changes do not count
 		var err error

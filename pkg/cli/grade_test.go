@@ -76,6 +76,7 @@ func TestGrade(t *testing.T) {
 
 // TestGradeJSON holds what is written to what the design says.
 func TestGradeJSON(t *testing.T) {
+	sample.Slow(t)
 	var stdout, stderr bytes.Buffer
 	if code := Main([]string{"grade", submission(t, "nosync", true), "--json"}, &stdout, &stderr); code != 1 {
 		t.Fatalf("exit %d: %s", code, &stderr)

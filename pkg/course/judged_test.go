@@ -15,12 +15,14 @@ import (
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
 // TestSolutionsPassAndStubsFail judges the solution and the stub of every exercise. They
 // are linked into one native program, which is much cheaper than a sandbox for each.
 func TestSolutionsPassAndStubsFail(t *testing.T) {
+	sample.Slow(t)
 	root := rootOf(t)
 	natively := judgeNatively(t, root)
 	for _, e := range Exercises {

@@ -30,6 +30,7 @@ func TestEarlyCompletion(t *testing.T) {
 }
 
 func TestCompletionAndHelpForOurPackages(t *testing.T) {
+	sample.Slow(t)
 	s := newSession(t, readyHome(t))
 	for _, c := range []struct{ code, want string }{
 		{"%%\nx := sim.Nor", "Normal"},

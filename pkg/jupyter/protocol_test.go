@@ -3,11 +3,14 @@ package jupyter
 import (
 	"strings"
 	"testing"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // TestWhatOnlyTheLabDoes holds the cheap cases of TestBesideStockGoNB, and the parts of
 // Jupyter's protocol that the web version's kernel leaves to JupyterLite.
 func TestWhatOnlyTheLabDoes(t *testing.T) {
+	sample.Slow(t)
 	t.Parallel()
 	s := newSession(t, readyHome(t))
 	want := func(a sessionAnswer, status, text string) {

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	_ "github.com/faultline-go/faultline/pkg/internal/testkit/updateflag"
 	"github.com/faultline-go/faultline/pkg/jupyter/sessiontest"
 )
@@ -111,7 +112,11 @@ func readyHome(t testing.TB) Home {
 	t.Helper()
 	setUp.once.Do(func() {
 		if setUp.home, setUp.err = FindHere(); setUp.err == nil {
-			setUp.err = Setup(t.Context(), setUp.home, os.Stderr)
+			prepare := Setup
+			if sample.Quick() { // no quick test needs the instructors' tools
+				prepare = SetupKernel
+			}
+			setUp.err = prepare(t.Context(), setUp.home, os.Stderr)
 		}
 	})
 	if setUp.err != nil {

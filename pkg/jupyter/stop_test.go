@@ -8,6 +8,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // In each cell, a child writes its id to the file PID before the cell prints "go". It would
@@ -30,6 +32,7 @@ cmd.Wait()`,
 }
 
 func TestStopEndsWhatTheCellHasStarted(t *testing.T) {
+	sample.Slow(t)
 	s, dir := newSession(t, readyHome(t)), t.TempDir()
 	earlier := filepath.Join(dir, "earlier")
 	s.ask("execute", "!sleep 500 >/dev/null 2>&1 & echo $! >"+earlier)

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/program"
 )
 
@@ -80,6 +81,7 @@ func suggestsCode(advice, cell string) bool {
 }
 
 func TestFollowingAdviceDoesWhatWasMeant(t *testing.T) {
+	sample.Slow(t)
 	table, err := os.ReadFile("testdata/advice.txt")
 	if err != nil {
 		t.Fatal(err)

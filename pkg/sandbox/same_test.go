@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -28,6 +29,7 @@ func busyWorld(seed uint64) sim.Config {
 // TestSameAsNative runs one node's code natively and in the sandbox: every
 // event, drawn number and clock reading must agree.
 func TestSameAsNative(t *testing.T) {
+	sample.Slow(t)
 	source, err := os.ReadFile("busybody_test.go")
 	if err != nil {
 		t.Fatal(err)

@@ -28,6 +28,7 @@ func isDrawn(word, diagram string) bool {
 
 // A babbler's word tells in which boot and event it was said, so the diagram can be checked by itself.
 func TestADiagramHasTheStorysMessagesInTheirOrder(t *testing.T) {
+	sample.Slow(t)
 	told, dated := 0, 0
 	for i := range uint64(sample.Size(800)) {
 		seed := sample.Seed(t) + i

@@ -220,6 +220,7 @@ func (w witness) checkLine(l cluster.StoryLine) {
 }
 
 func TestEveryLineOfAStoryIsTrue(t *testing.T) {
+	sample.Slow(t)
 	seen := map[string]int{}
 	for i := range uint64(100 + sample.Size(400)) {
 		seed := sample.Seed(t)*1000 + i

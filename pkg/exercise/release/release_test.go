@@ -167,6 +167,7 @@ func markdownOf(t *testing.T, files fs.FS, name string) (text []byte) {
 // TestStudents looks for anything in a class's folder that gives a solution
 // away, and builds it.
 func TestStudents(t *testing.T) {
+	sample.Slow(t)
 	dir := filepath.Join(t.TempDir(), "class")
 	absolute, _ := filepath.Abs(root)
 	if _, err := StudentsFrom(context.Background(), absolute, committed.Course(), dir, generated(t)[1:]); err != nil { // all but the first

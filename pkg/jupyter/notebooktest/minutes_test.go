@@ -75,11 +75,9 @@ func TestEffortCountsWordsRunsAndSolutions(t *testing.T) {
 }
 
 // The minutes in docs/learn/course.md are rounded to five. They may be off by a little more
-// than that, and only a release checks them, so that an ordinary edit of a notebook fails no test.
+// than that, so that an ordinary edit of a notebook fails no test.
 func TestCourseMinutes(t *testing.T) {
-	if !sample.All() && !*update {
-		t.Skip("it is checked for a release: run it with -tags full")
-	}
+	sample.Slow(t)
 	const tolerance = 7.5
 	const debugging = 3 // an exercise may take this many times as long as its estimate
 	root := home(t).Root

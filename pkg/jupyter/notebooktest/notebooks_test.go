@@ -73,7 +73,11 @@ const quickLesson = "03-unreliable-networks.ipynb"
 // work at both ends of their ranges.
 func TestNotebooksGiveTheirCommittedOutputs(t *testing.T) {
 	h := jupyter.Home{Root: home(t).Root}
-	if err := jupyter.Setup(t.Context(), h, os.Stderr); err != nil {
+	prepare := jupyter.Setup
+	if sample.Quick() { // that lesson needs none of ECharts' extensions
+		prepare = jupyter.SetupKernel
+	}
+	if err := prepare(t.Context(), h, os.Stderr); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := os.Stat(committed.Lesson(quickLesson)); err != nil {

@@ -146,9 +146,7 @@ func TestTheShortPathSkipsNothingThatItBuildsOn(t *testing.T) {
 
 // A path's hours are the rounded sum of its minutes, and a notebook that states its minutes agrees with the manual.
 func TestTimesAgreeWithTheTables(t *testing.T) {
-	if !sample.All() {
-		t.Skip("it is checked for a release: run it with -tags full")
-	}
+	sample.Slow(t)
 	rows := timedRow.FindAllStringSubmatch(sourceFile(t, coursePage), -1)
 	for _, p := range coursePaths(t) {
 		var least, most float64

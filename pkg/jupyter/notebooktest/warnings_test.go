@@ -7,10 +7,12 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/internal/layout"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // A warning under one of our own cells would teach students to ignore warnings.
 func TestNoCellGetsAWarning(t *testing.T) {
+	sample.Slow(t)
 	compiled := packages(t)
 	for _, folder := range notebookFolders {
 		for _, path := range notebooksIn(t, folder) {

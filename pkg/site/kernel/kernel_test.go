@@ -12,6 +12,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	_ "github.com/faultline-go/faultline/pkg/internal/testkit/updateflag"
 	"github.com/faultline-go/faultline/pkg/jupyter/sessiontest"
 	"github.com/faultline-go/faultline/pkg/program"
@@ -20,6 +21,7 @@ import (
 
 // Of the lab's sessions, these need nothing of a browser; labtest runs all.
 func TestSessions(t *testing.T) {
+	sample.Slow(t)
 	tools, err := toolchain.Open(t.Context(), toolchain.Options{
 		Go: "go", Root: "../../..", Index: filepath.Join(t.TempDir(), "index.json"),
 		Packages: func(context.Context) ([]string, error) {

@@ -232,6 +232,7 @@ func TestAStudentsOwnChangesAreNotBlamedOnTheExercise(t *testing.T) {
 
 // A submission may have any text, and one that stops the comparison would stop the whole class.
 func TestAnyNotebookCanBeCompared(t *testing.T) {
+	sample.Slow(t)
 	compareDamaged(t, releasedMutex, ownAfter(t, mutex, "case Enter:", "case OK, Ask:\ncase Enter:", "hold = 30", "hold = 40").Reader)
 	uses := "a.base = high + weights[0] + Spare{}.Half()"
 	compareDamaged(t, releasedSum, ownAfter(t, sum, "iota + 1", "iota", "{2, 5}", "{2}", "N / 2", "N", "a.base = 6", uses).Reader)

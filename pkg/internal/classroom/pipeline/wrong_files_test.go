@@ -108,6 +108,7 @@ func TestWrongFiles(t *testing.T) {
 
 // TestTheRuleOnWrongFiles hands in random files over three weeks, and compares the grades with the manual's rule.
 func TestTheRuleOnWrongFiles(t *testing.T) {
+	sample.Slow(t)
 	for i := range sample.Size(800) {
 		seed := sample.Seed(t) + uint64(i)
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {

@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/consensus"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // operator types into a console, and reads what it prints.
@@ -110,6 +111,7 @@ func TestEachConsoleIsAClient(t *testing.T) {
 }
 
 func TestAPausedProcessDoesNotFreezeTheConsole(t *testing.T) {
+	sample.Slow(t)
 	s := Settings{Nodes: 3, Dir: t.TempDir()}
 	t.Setenv(pidVariable, s.Dir)
 	o := operate(t, s)

@@ -13,6 +13,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 var update = flag.Bool("update", false, "regenerate NOTICES.txt")
@@ -42,6 +44,7 @@ const (
 // TestEveryDependencyHasItsNotice generates the first part again, and checks that the second
 // was made from the packages that are pinned now. Only updating the second needs a network.
 func TestEveryDependencyHasItsNotice(t *testing.T) {
+	sample.Slow(t)
 	const remedy = "run go test ./pkg/internal/publish/notices -update"
 	first, second, _ := strings.Cut(Text, webHeading)
 	wantFirst := introduction + goHeading + goNotices(t).String()
