@@ -27,7 +27,7 @@ func TestTheManualsPages(t *testing.T) {
 	for _, given := range [][]string{exercises, nil} {
 		lab := fstest.MapFS{}
 		for _, name := range given {
-			lab[name] = &fstest.MapFile{}
+			lab[name] = &fstest.MapFile{Data: []byte(`{"nbformat": 4, "nbformat_minor": 4, "metadata": {}, "cells": []}`)}
 		}
 		w := &writer{Site: Site{Home: h, Lab: lab}, dir: t.TempDir(), lessons: lessons}
 		if err := errors.Join(w.readManual(), w.writeLessons(), w.writeManual()); err != nil {
