@@ -80,7 +80,7 @@ const offers = (inventory, open) =>
     ...[
       { ...paths.evening, label: "Start the tour", first: tour, isBegun: false },
       { ...paths.short, ...shortOffer(inventory) },
-      { ...paths.full, label: "Start the course", first: start },
+      { ...paths.full, label: "Start the course", first: start, isBegun: false },
     ]
       .filter(({ first }) => [...inventory.notebooks, ...inventory.exercises].some(({ path }) => path === first))
       .map(({ title, time, text, label, first, isBegun }) =>
