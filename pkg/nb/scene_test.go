@@ -46,7 +46,7 @@ func TestMistakesInAScene(t *testing.T) {
 		"needs two different ends":      func(o *SceneOptions, _ *rally) { o.Cast = []Actor{{Track: [2]float64{10, 90}}, {}} },
 		"leave it out for a plain":      func(o *SceneOptions, _ *rally) { o.Backdrop = "desert" },
 		"leave it out for envelopes":    func(o *SceneOptions, _ *rally) { o.Messages = "pigeon" },
-		"needs a Question and two": func(o *SceneOptions, _ *rally) {
+		"needs a Question, with two": func(o *SceneOptions, _ *rally) {
 			o.Answers = nil
 			o.Chart = func() (GuessOptions, []chart.Series) { return GuessOptions{}, nil }
 		},
