@@ -14,6 +14,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/experiment"
 	"github.com/faultline-go/faultline/pkg/export"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -67,6 +68,7 @@ func TestTraceMisuseIsOneSentence(t *testing.T) {
 // format, the same on stdout as in a file that is named so; another says that
 // it simulates nothing.
 func TestTraceInEveryFormat(t *testing.T) {
+	sample.Slow(t)
 	dir := t.TempDir()
 	for i, e := range experiment.All() {
 		want, err := experiment.Trace(e.Name, nil, 3)

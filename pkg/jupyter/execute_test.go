@@ -72,6 +72,7 @@ func TestFailingCellsFail(t *testing.T) {
 }
 
 func TestCellsThatComplainAndGoOnPass(t *testing.T) {
+	sample.Slow(t)
 	h := readyHome(t)
 	n, err := Execute(t.Context(), h, newNotebook(t,
 		"func double(x int) int { return 2 * x }",
@@ -89,6 +90,7 @@ func TestCellsThatComplainAndGoOnPass(t *testing.T) {
 }
 
 func TestCellsAreBuiltFromTheText(t *testing.T) {
+	sample.Slow(t)
 	h := readyHome(t)
 	n, err := Execute(t.Context(), h, newNotebook(t,
 		"type Counter struct{ n int }\n\nfunc (c *Counter) Inc() { c.n++ }",
@@ -116,6 +118,7 @@ func TestCellsAreBuiltFromTheText(t *testing.T) {
 }
 
 func TestExpectedFailurePasses(t *testing.T) {
+	sample.Slow(t)
 	path := newNotebook(t, "%%\npanic(\"shown to the reader\")", "%%\nfmt.Println(\"after\")")
 	n, err := notebook.Read(path)
 	if err != nil {

@@ -67,6 +67,7 @@ func (p lessonPackages) Named(name string) []string {
 }
 
 func TestOneSyntaxSlipGivesOneError(t *testing.T) {
+	sample.Slow(t)
 	seed := sample.Seed(t)
 	for _, name := range []string{"09-paxos", "10-raft", "11-pbft", "12-tendermint"} {
 		random, cells := rand.New(rand.NewPCG(seed, 0)), lessonCells(t, name)

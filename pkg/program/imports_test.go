@@ -5,11 +5,13 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/program"
 )
 
 // TestWhichPackageACellGets runs cells, which are separated by ---, and then the last one's program.
 func TestWhichPackageACellGets(t *testing.T) {
+	sample.Slow(t)
 	all := packages(t)
 	for name, c := range map[string]struct{ cells, want string }{
 		"the nearest above":         {"import m \"math\"---import m \"math/cmplx\"---%%\nfmt.Println(m.Sqrt(-1))", "(0+1i)"},

@@ -12,6 +12,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/committed"
 	"github.com/faultline-go/faultline/pkg/notebook"
 	"github.com/faultline-go/faultline/pkg/program"
@@ -184,6 +185,7 @@ func TestOurOwn(t *testing.T) {
 // TestVersions finds nothing in other solutions of the exercises, right or wrong:
 // the mistakes of the wrong ones are none of Go's.
 func TestVersions(t *testing.T) {
+	sample.Slow(t)
 	for _, e := range course.Exercises {
 		if quiz.Is(e) {
 			continue // it has no code

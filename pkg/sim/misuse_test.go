@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // wantFailure runs the world and wants it to fail with that sentence, and to
@@ -170,6 +172,7 @@ func TestMisuseOfAWorldIsAnError(t *testing.T) {
 // An event that never ends is given up, as soon as the run has failed or when
 // it has done far too much.
 func TestAnEventThatNeverEndsIsGivenUp(t *testing.T) {
+	sample.Slow(t)
 	for want, effect := range map[string]func(Env){
 		"n0 sent to 7, which does not exist":     func(env Env) { env.Send(7, number{}) },
 		"n0 did more than 2000008 things in one": func(env Env) { env.Send(1, number{}) },

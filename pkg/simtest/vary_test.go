@@ -195,6 +195,7 @@ func linkBeyond(spec Spec, link *sim.Link) error {
 }
 
 func TestNoRunExceedsItsSpec(t *testing.T) {
+	sample.Slow(t)
 	for seed := range uint64(sample.Size(160)) {
 		spec := randomSpec(sim.NewRand(seed))
 		if seed%8 == 0 { // some kinds of run begin only after the first 200

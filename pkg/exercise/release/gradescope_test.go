@@ -11,11 +11,13 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // TestGradescope lays the zip out as Gradescope does and runs its script with a
 // program in Faultline's place, which notes what it is asked for.
 func TestGradescope(t *testing.T) {
+	sample.Slow(t)
 	var packed bytes.Buffer
 	if err := Gradescope(t.Context(), &packed, root, &exercise.Exercise{Name: "04b-lamport-clock"}, "--secret", "it's $HOME"); err != nil {
 		t.Fatal(err)

@@ -232,6 +232,7 @@ func TestSetupHeedsNoSettingsOfTheCallersPython(t *testing.T) {
 // On a first start, the lab opens before the kernel and our program are built. Until then, the state
 // lists the lessons, and each command waits for its program. The stand-in never counts as a build.
 func TestLabOpensBeforeTheProgramIsBuilt(t *testing.T) {
+	sample.Slow(t)
 	path := os.Getenv("PATH")
 	onlyThese(t, map[string]string{"python3": fakePython})
 	h, gate := smallClone(t), filepath.Join(t.TempDir(), "gate")

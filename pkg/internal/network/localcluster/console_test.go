@@ -9,6 +9,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/consensus"
 	"github.com/faultline-go/faultline/pkg/consensus/raft"
 	"github.com/faultline-go/faultline/pkg/internal/network/verbs"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -26,6 +27,7 @@ func session(t *testing.T, s Settings, input string, want ...string) {
 }
 
 func TestAClusterContinuesFromItsFolder(t *testing.T) {
+	sample.Slow(t)
 	s := Settings{Nodes: 1, Dir: t.TempDir()}
 	session(t, s, "wait leader\r\nsend n0 Request{1, Put{\"x\", 5}}\nwait Reply\nkill 1\nfly\nput x\npartition 0|0\nKILL 0\nstatus\nsend 0 Put{}",
 		"n0 status: leader", "n0 output: Reply{Op:1", `"1" is not a process`, `no command "fly"`, "as in: put x 5", "only one group",

@@ -196,6 +196,7 @@ func TestRaftIsLinearizableInRealProcesses(t *testing.T) {
 }
 
 func TestARaftThatNeverSyncsIsCaught(t *testing.T) {
+	sample.Slow(t)
 	x := begin(t, "no-sync")
 	x.progress("at first", clients...)
 	x.Kill(servers...)
