@@ -22,8 +22,10 @@ type listed struct {
 	GoFiles, Imports, TestImports, XTestImports []string
 }
 
+// goList leaves out other folders of the clone, because the README invites readers to put their programs there.
 var goList = sync.OnceValues(func() ([]byte, error) {
-	return exec.Command("go", "list", "-json=ImportPath,Name,GoFiles,Imports,TestImports,XTestImports", module+"/...").Output()
+	const fields = "-json=ImportPath,Name,GoFiles,Imports,TestImports,XTestImports"
+	return exec.Command("go", "list", fields, module, module+"/pkg/...", module+"/examples/...").Output()
 })
 
 // packages returns the module's packages by their paths in the table.
