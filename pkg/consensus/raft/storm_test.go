@@ -91,8 +91,11 @@ func TestStorms(t *testing.T) {
 		}
 		return err
 	})
-	if err != nil || len(result.Failures) > 0 {
-		t.Error(result, err)
+	if err != nil {
+		t.Error(err)
+	}
+	if len(result.Failures) > 0 {
+		t.Fatal(result)
 	}
 	t.Log(result, time.Since(began))
 }

@@ -17,7 +17,7 @@ const period = 8 // a sample has one in so many cases
 func Slow(t testing.TB) {
 	t.Helper()
 	if Quick() {
-		t.Skip("it is a slow test: run it with -tags slow")
+		t.Skip("it is a slow test: run it with -tags slow, or name it with -run")
 	}
 }
 
