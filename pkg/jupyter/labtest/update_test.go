@@ -122,7 +122,9 @@ func TestSiteUpdateChecksHashes(t *testing.T) {
 	lab.until(time.Minute, "see its pictures", `document.querySelector(".faultline-picture")?.tips`)
 	lab.click("Start the simulation", `document.querySelector(".start")`)
 	lab.until(time.Minute, "see its cluster run", `document.querySelector(".fc-process")`)
-	lab.click("Edit", `document.querySelector(".edit:has(+ * .fc-process)")`)
+	const code = `document.querySelector("details.source:has(+ * .fc-process)")`
+	lab.click("Go code", code+`?.querySelector("summary")`)
+	lab.click("Edit", code+`?.querySelector(".edit")`)
 	lab.until(time.Minute, "see that cell in the lab", `(cell => cell?.model.sharedModel.source.includes("nb.Cluster") && cell.node.offsetHeight > 0 &&
 		Math.abs(cell.node.getBoundingClientRect().top) < innerHeight)(window.jupyterapp?.shell.currentWidget?.content?.activeCell)`)
 	within(lab, time.Minute, "follow a link to the root", chromedp.Navigate(lab.address+"?path="+clockExercise))
