@@ -219,8 +219,8 @@ func (b *builder) storeFile(path string) (string, error) {
 // store writes data under a name that its content decides, so that no cache can
 // mix two versions of a site.
 func (b *builder) store(data []byte) (name string, err error) {
-	name = fmt.Sprintf("go/%.8x%s", sha256.Sum256(data), packed)
 	data = compress(data)
+	name = fmt.Sprintf("go/%.8x%s", sha256.Sum256(data), packed)
 	b.mutex.Lock()
 	defer b.mutex.Unlock()
 	b.index.Sizes[name] = len(data)

@@ -142,9 +142,10 @@ func measure(dir string) (size Size, err error) {
 }
 
 func compress(data []byte) []byte {
+	const level = 7 // higher levels save little more, and take much longer
 	var b bytes.Buffer
-	w := gzip.NewWriter(&b)
-	_, _ = w.Write(data) // a Buffer takes everything
+	w, _ := gzip.NewWriterLevel(&b, level) // fails only for an invalid level
+	_, _ = w.Write(data)                   // a Buffer takes everything
 	_ = w.Close()
 	return b.Bytes()
 }
