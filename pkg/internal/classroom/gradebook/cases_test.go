@@ -247,3 +247,90 @@ func TestMailedWorkGetsAFolderInMoodlesZip(test *testing.T) {
 		t.Errorf("the added reports are %+v", added)
 	}
 }
+
+// Moodle's second assignment has A's first notebook again, with or without the right one.
+func TestACopyInAnotherAssignmentHasItsOwnTime(test *testing.T) {
+	for _, order := range []string{"together", "own first", "copy first"} {
+		for _, second := range []string{"before week1", "week2"} {
+			for _, want := range []string{"", "50"} {
+				test.Run(order+", "+second+", "+want, func(test *testing.T) {
+					t := moodleTerm(test)
+					t.course += "  04c: {deadline: 2026-11-10, worksheet: week2.csv}\n"
+					t.times = []Time{}
+					t.write("week2.csv", worksheet(
+						[5]string{"21", "A", submitted, afterClosing},
+						[5]string{"22", "B", submitted, afterClosing}))
+					record := func() string {
+						_, said, err := t.run()
+						t.must(err)
+						t.times = t.book.Record()
+						return said
+					}
+					if order == "own first" {
+						record()
+					}
+					t.put(second+"/"+inMoodle("Student A_21", "04b"), 70)
+					t.put(second+"/"+inMoodle("Student B_22", "04c"), 80)
+					if want != "" {
+						t.put(second+"/"+inMoodle("Student A_21", "04c"), 50)
+					}
+					if order == "copy first" {
+						t.remove("in/week1")
+						record()
+						t.download("week1", 70, 100, 100)
+					}
+					for range 3 {
+						t.expect("04b", "70|100|100")
+						t.expect("04c", want+"|80|")
+						if want == "" {
+							t.expect("04c", "|80|", "ask the student for 04c-vector-clock.ipynb")
+						}
+						if said := record(); strings.Contains(said, "times.csv") {
+							t.Errorf("the record is doubted:\n%s", said)
+						}
+					}
+					if want == "50" && len(t.times) != 6 {
+						t.Errorf("six files have the lines %v", t.times)
+					}
+				})
+			}
+		}
+	}
+}
+
+// A record may have one line for both copies, with the path and the time of either.
+func TestARecordWithOneLineForTwoCopies(test *testing.T) {
+	for _, dropped := range []string{"Student A_1", "Student A_21"} {
+		t := moodleTerm(test)
+		t.course += "  04c: {deadline: 2026-11-10, worksheet: week2.csv}\n"
+		t.times = []Time{}
+		t.write("week1.csv", timesOf(late, onTime, onTime))
+		t.write("week2.csv", worksheet([5]string{"21", "A", submitted, afterClosing}))
+		t.put("week2/"+inMoodle("Student A_21", "04b"), 70)
+		t.put("week2/"+inMoodle("Student A_21", "04c"), 50)
+		t.expect("04b", "40|100|100")
+		t.times = slices.DeleteFunc(t.book.Record(), func(line Time) bool {
+			return strings.Contains(line.File, inMoodle(dropped, "04b"))
+		})
+		t.expect("04b", "40|100|100")
+		t.expect("04c", "50||")
+	}
+}
+
+func TestAnUnreadableFileCanBeRemovedOnceItsNotebookHasArrived(test *testing.T) {
+	t := moodleTerm(test)
+	t.times = []Time{}
+	damaged := "in/week1/" + inMoodle("Student C_3", "04b.ipynb")
+	t.write(damaged, "{")
+	t.put("C/04b", 90)
+	t.expect("04b", "70|100|", "remove this file")
+	t.times = t.book.Record()
+	t.times[slices.IndexFunc(t.times, func(line Time) bool { return line.At.IsZero() })].At = noon(4)
+	t.remove(damaged)
+	t.expect("04b", "70|100|80")
+	if said := t.book.Notices.String(); strings.Contains(said, "put it back") {
+		t.Errorf("the removed file is missed:\n%s", said)
+	}
+	t.remove("in/C")
+	t.expect("04b", "70|100|0", "Student C handed in for 04b on 2026-11-02")
+}

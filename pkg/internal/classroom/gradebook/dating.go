@@ -133,10 +133,10 @@ func (s *submission) downloads() (downloads [][]*work) {
 }
 
 // undated returns the files in each version of a submission that the record does not explain.
-func undated(downloads [][]*work) (versions [][]*work) {
+func (b *Book) undated(downloads [][]*work) (versions [][]*work) {
 	at := map[string]int{}
 	for _, files := range downloads {
-		isNew := func(w *work) bool { return !w.recorded && w.isDatable() && !w.report.Untouched }
+		isNew := func(w *work) bool { return !b.isListed(w) && w.isDatable() && !w.report.Untouched }
 		if slices.ContainsFunc(files, func(w *work) bool { return w.recorded }) && !slices.ContainsFunc(files, isNew) {
 			continue
 		}
@@ -161,7 +161,7 @@ func (b *Book) unusedTimes(s *submission) []time.Time {
 		return slices.ContainsFunc(b.linesOf[s.files[0].owner], func(i int) bool {
 			line := b.Times[i]
 			here := b.assignmentWith(b.sheetOf(line.Exercise)) == s.assignment || slices.ContainsFunc(s.files, func(w *work) bool { return w.Exercise == line.Exercise })
-			return here && line.At.Truncate(time.Minute).Equal(at.Truncate(time.Minute))
+			return here && line.At.Truncate(time.Minute).Equal(at.Truncate(time.Minute)) && !b.isElsewhere(line, s.files[0])
 		})
 	})
 }
@@ -173,7 +173,7 @@ func (b *Book) dateVersions(s *submission) []work {
 		return nil
 	}
 	downloads := s.downloads()
-	versions, times := undated(downloads), b.unusedTimes(s)
+	versions, times := b.undated(downloads), b.unusedTimes(s)
 	files := slices.Concat(versions...)
 	switch {
 	case len(versions) == 0:

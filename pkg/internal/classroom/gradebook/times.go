@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"fmt"
+	"maps"
+	"regexp"
 	"slices"
 	"time"
 
@@ -32,32 +34,58 @@ type Time struct {
 // worksheet has dated beyond doubt, and an empty time for each file that needs one. It
 // keeps every given line in its place, and changes none that has a time. Call it after [Book.Read].
 func (b *Book) Record() []Time {
-	record := slices.Clone(b.Times)
-	type version struct{ owner, exercise, content string }
-	lines := map[version]int{}
-	for owner, indexes := range b.linesOf {
-		for _, i := range indexes {
-			key := version{owner, record[i].Exercise, record[i].Content}
-			if first, seen := lines[key]; !seen || record[first].At.IsZero() {
-				lines[key] = i
-			}
-		}
-	}
+	record, linesOf := slices.Clone(b.Times), maps.Clone(b.linesOf)
 	for i := range b.work {
 		w := &b.work[i]
 		if !w.isDatable() || b.isIrrelevant(w.owner) || w.described.IsZero() && !b.needsTime(*w) {
 			continue
 		}
-		key := version{w.owner, w.Exercise, w.content()}
-		if _, seen := lines[key]; !seen {
-			lines[key] = len(record)
-			record = append(record, Time{Student: w.owner, Exercise: w.Exercise, Content: key.content, File: w.Name})
+		own := -1 // the first line with a time, or else the last line
+		for _, j := range linesOf[w.owner] {
+			if b.describes(record[j], w) && (own < 0 || record[own].At.IsZero()) {
+				own = j
+			}
 		}
-		if line := &record[lines[key]]; line.At.IsZero() && line.Unclear == "" {
+		if own < 0 {
+			own = len(record)
+			linesOf[w.owner] = append(linesOf[w.owner], own)
+			record = append(record, Time{Student: w.owner, Exercise: w.Exercise, Content: w.content(), File: w.Name})
+		}
+		if line := &record[own]; line.At.IsZero() && line.Unclear == "" {
 			line.At = w.described
 		}
 	}
 	return record
+}
+
+// describes reports whether a line of its owner's record is about some work. The same notebook
+// has a time of its own in each of Moodle's assignments.
+func (b *Book) describes(line Time, w *work) bool {
+	return line.hasContentOf(w) && !b.isElsewhere(line, w)
+}
+
+func (t Time) hasContentOf(w *work) bool {
+	return w.isDatable() && t.Exercise == w.Exercise && t.Content == w.content()
+}
+
+var studentsFolder = regexp.MustCompile(`([^/\\]+)_assignsubmission_`)
+
+// isElsewhere reports whether the worksheets put a line's file and some work in different assignments.
+func (b *Book) isElsewhere(line Time, w *work) bool {
+	m := studentsFolder.FindStringSubmatch(line.File)
+	if m == nil || !w.isFromMoodle() || m[1] == w.report.From.Origin.Student {
+		return false
+	}
+	listed, _ := b.sheetWith(m[1])
+	found, _ := b.sheetWith(w.report.From.Origin.Student)
+	return listed != nil && found != nil && listed != found
+}
+
+// isListed reports whether the record has a time for some work, or for a copy of it in another assignment.
+func (b *Book) isListed(w *work) bool {
+	return slices.ContainsFunc(b.linesOf[w.owner], func(i int) bool {
+		return !b.Times[i].At.IsZero() && b.Times[i].hasContentOf(w)
+	})
 }
 
 // isDatable reports whether the record can have a line for some work. Git has its own
@@ -72,13 +100,16 @@ func (b *Book) needsTime(w work) bool {
 	return !settled && b.dated(w.Exercise) && w.Problem == "" && !w.report.Untouched
 }
 
+// unreadable is the content of every file that is no notebook.
+const unreadable = "unreadable"
+
 // content identifies a version of a notebook. It has only letters, so that no spreadsheet
 // takes it for a number.
 func (w *work) content() string {
 	if w.hash != "" {
 		return w.hash
 	}
-	w.hash = "unreadable"
+	w.hash = unreadable
 	if n, err := w.report.From.Read(); err == nil {
 		sum := sha256.New()
 		for _, c := range n.Cells {
@@ -119,7 +150,7 @@ func (b *Book) indexRecord() {
 func (b *Book) recorded(w *work) (at time.Time) {
 	for _, i := range b.linesOf[w.owner] {
 		line := b.Times[i]
-		if w.isDatable() && line.Exercise == w.Exercise && !line.At.IsZero() && (at.IsZero() || line.At.Before(at)) && line.Content == w.content() {
+		if !line.At.IsZero() && (at.IsZero() || line.At.Before(at)) && b.describes(line, w) {
 			at = line.At
 		}
 	}
@@ -135,7 +166,7 @@ func (b *Book) howToDate(otherwise string) string {
 }
 
 // warnOfLostFiles reports the dated lines of the record whose file is gone, unless the
-// student has replaced it without any penalty.
+// student has replaced it without any penalty, or has replaced an unreadable file.
 func (b *Book) warnOfLostFiles() {
 	course, files, owners := b.rules.Index(), map[string][]*work{}, make([]string, len(b.Times))
 	for i := range b.work {
@@ -151,6 +182,9 @@ func (b *Book) warnOfLostFiles() {
 			if !w.isDatable() || w.Exercise != line.Exercise {
 				return false
 			}
+			if line.Content == unreadable && w.When.At.After(line.At) {
+				return true
+			}
 			students := course.Owners(w.Attempt, w.Exercise)
 			return w.content() == line.Content || w.When.Evidence == grading.Exact && len(students) > 0 && course.Term(students[0], w.Exercise).Penalty(w.When.At) == 0
 		}
@@ -164,7 +198,7 @@ func (b *Book) warnOfLostFiles() {
 // unclearLine returns the line for some work whose time cannot be read with certainty, or nil.
 func (b *Book) unclearLine(w *work) *Time {
 	for _, i := range b.linesOf[w.owner] {
-		if line := &b.Times[i]; line.Unclear != "" && w.isDatable() && line.Exercise == w.Exercise && line.Content == w.content() {
+		if line := &b.Times[i]; line.Unclear != "" && b.describes(*line, w) {
 			return line
 		}
 	}

@@ -75,6 +75,9 @@ func (b *Book) doubtSharedTimes() {
 	}
 	for _, together := range files {
 		for _, w := range together {
+			if slices.ContainsFunc(together, w.repeats) {
+				continue
+			}
 			if i := slices.IndexFunc(together, func(other *work) bool {
 				return other.When.At.Equal(w.When.At) && b.isDueLater(*other, *w) && sameAssignment(other.sheet, w.sheet)
 			}); i >= 0 {
@@ -84,6 +87,11 @@ func (b *Book) doubtSharedTimes() {
 			}
 		}
 	}
+}
+
+// repeats reports whether some work is an unchanged copy of an earlier one.
+func (w *work) repeats(earlier *work) bool {
+	return earlier.Exercise == w.Exercise && earlier.When.At.Before(w.When.At) && earlier.content() == w.content()
 }
 
 // isDueLater reports whether a student had a reason to add some work after handing in the first.
