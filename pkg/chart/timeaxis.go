@@ -72,11 +72,13 @@ func drawTime(c draw.Canvas, box draw.Rectangle, from, to time.Duration, axis Ax
 	s := style(tickSize, ink)
 	s.XAlign, s.YAlign = draw.XCenter, draw.YTop
 	var ticks, lines [][]draw.Point
+	previous := "" // on a very short axis far from zero, neighbours round to the same label
 	for _, t := range (linearTicks{}).Ticks(low, high) {
 		x := box.Min.X + box.Size().X*draw.Length((t.Value-low)/(high-low))
-		if x < box.Min.X-1 || x > box.Max.X+1 {
+		if x < box.Min.X-1 || x > box.Max.X+1 || t.Label == previous {
 			continue
 		}
+		previous = t.Label
 		lines = append(lines, []draw.Point{{X: x, Y: box.Min.Y}, {X: x, Y: box.Max.Y}})
 		ticks = append(ticks, []draw.Point{{X: x, Y: box.Min.Y}, {X: x, Y: box.Min.Y - 4}})
 		if half := s.Width(t.Label) / 2; x+half <= c.Max.X+margin && x-half >= c.Min.X-margin {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/convert"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -50,5 +51,13 @@ func TestADecisionNearTheEndOfATraceLasts(t *testing.T) {
 		if want := []StateSpan{{"Ann", "waits", 0, 100 * ms}, {"Ann", "decided red", 100 * ms, 125 * ms}}; !slices.Equal(got, want) {
 			t.Errorf("got %v", got)
 		}
+	}
+}
+
+// Two nanoseconds after 512 hours are at the limit of a float64, so several ticks fall together.
+func TestATimeAxisRepeatsNoLabel(t *testing.T) {
+	const from = 512 * time.Hour
+	if err := checkPicture(States(Spec{}, []StateSpan{{"Ann", "waits", from, from + 2}})); err != nil {
+		t.Error(err)
 	}
 }
