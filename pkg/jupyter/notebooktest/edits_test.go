@@ -29,7 +29,7 @@ var editKinds = []struct {
 		n, _ := strconv.Atoi(count)
 		return texts(1, n-1, n+1, 2*n, min(5*n, 20))
 	}},
-	{regexp.MustCompile(`\b([1-9]\d*) ?\* ?(?:ms\b|time\.[A-Z])`), func(duration string) []string {
+	{regexp.MustCompile(`\b([1-9]\d*) ?\* ?(?:ms\b|epoch\b|time\.[A-Z])`), func(duration string) []string {
 		n, _ := strconv.Atoi(duration)
 		return texts(max(n/10, 1), max(n/2, 1), 2*n, 5*n)
 	}},
