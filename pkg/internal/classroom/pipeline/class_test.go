@@ -87,6 +87,34 @@ func TestSomebodyWhoLeavesGetsOneNote(t *testing.T) {
 	})
 }
 
+func TestAnOldTableIsOutdatedWhenMostOfTheClassHasChanged(t *testing.T) {
+	onBoth(t, func(s *school) {
+		s.pupils = []pupil{s.pupils[1], {5, "Eve Elm", "s5@example.org"}, {6, "Fay Fir", "s6@example.org"}}
+		s.work[5], s.work[6] = handIn{6, 3}, handIn{5, 3}
+		s.saveRoster()
+		s.downloadWork()
+		s.downloadTable()
+		s.expect("7|6|5")
+		s.expectUpload("7|6|5")
+	})
+}
+
+func TestEachSectionKeepsItsExportWhenSomebodyLeaves(t *testing.T) {
+	s := newSchool(t, true)
+	all := s.pupils
+	s.downloadWork()
+	for _, s.pupils = range [][]pupil{all[:2], all[2:]} {
+		s.downloadTable()
+	}
+	for _, s.pupils = range [][]pupil{all, all[1:]} {
+		s.saveRoster()
+		s.run()
+		if uploads := s.find("out/upload/*.csv"); len(uploads) != 2 {
+			t.Errorf("with %d pupils, the uploads are %q", len(s.pupils), uploads)
+		}
+	}
+}
+
 func TestSomebodyWhoLeftBeforeTheFirstRun(t *testing.T) {
 	for _, canvas := range []bool{false, true} {
 		s := newSchool(t, canvas)

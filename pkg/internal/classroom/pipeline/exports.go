@@ -82,7 +82,7 @@ func (c *Class) gradebooks() (books [][]gradebook.Sheet) {
 		return c.Book.CompareDownloads(y, x)
 	})
 	for _, export := range exports {
-		i := slices.IndexFunc(books, func(book []gradebook.Sheet) bool { return sameStudents(book[0].List, export.List) })
+		i := slices.IndexFunc(books, func(book []gradebook.Sheet) bool { return c.sameStudents(book[0].List, export.List) })
 		if i < 0 {
 			books = append(books, []gradebook.Sheet{export})
 		} else if compareExports(export, books[i][0]) == 0 {
@@ -103,12 +103,23 @@ func (c *Class) gradebooks() (books [][]gradebook.Sheet) {
 }
 
 // sameStudents reports whether two tables share at least half of the students of the shorter one.
-func sameStudents(a, b *class.List) bool {
-	shared := 0
-	for _, s := range a.Students {
-		if _, ok := b.Named(s.ID); ok {
+// Those who have left the class since the earlier table do not count.
+func (c *Class) sameStudents(later, earlier *class.List) bool {
+	shared, others := 0, 0
+	for _, s := range earlier.Students {
+		if _, ok := later.Named(s.ID); ok {
 			shared++
+		} else if !c.hasLeft(s, earlier) {
+			others++
 		}
 	}
-	return 2*shared >= min(len(a.Students), len(b.Students))
+	return 2*shared >= min(len(later.Students), shared+others)
+}
+
+func (c *Class) hasLeft(s class.Student, from *class.List) bool {
+	if c.Book.Roster == nil {
+		return false
+	}
+	ours, ok := c.Book.Roster.Same(s, from)
+	return ok && c.Book.HasLeft(ours.ID)
 }
