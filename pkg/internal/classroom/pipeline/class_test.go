@@ -99,19 +99,21 @@ func TestAnOldTableIsOutdatedWhenMostOfTheClassHasChanged(t *testing.T) {
 	})
 }
 
-func TestEachSectionKeepsItsExportWhenSomebodyLeaves(t *testing.T) {
+func TestASectionKeepsItsExportWhileOneOfItsStudentsNeedsIt(t *testing.T) {
 	s := newSchool(t, true)
-	all := s.pupils
 	s.downloadWork()
-	for _, s.pupils = range [][]pupil{all[:2], all[2:]} {
-		s.downloadTable()
-	}
-	for _, s.pupils = range [][]pupil{all, all[1:]} {
-		s.saveRoster()
-		s.run()
-		if uploads := s.find("out/upload/*.csv"); len(uploads) != 2 {
-			t.Errorf("with %d pupils, the uploads are %q", len(s.pupils), uploads)
-		}
+	s.run()
+	ada, bo, cy, dev := s.pupils[0], s.pupils[1], s.pupils[2], s.pupils[3]
+	eve := pupil{5, "Eve Elm", "s5@example.org"}
+	s.pupils = []pupil{ada, bo, cy}
+	s.downloadTable()
+	s.pupils = []pupil{cy, dev, eve} // Cy has moved to the other section
+	s.downloadTable()
+	s.pupils = []pupil{ada, cy, dev, eve} // Bo has left
+	s.saveRoster()
+	s.run()
+	if uploads := s.find("out/upload/*.csv"); len(uploads) != 2 {
+		t.Errorf("the uploads are %q, and not one for each section", uploads)
 	}
 }
 

@@ -102,18 +102,18 @@ func (c *Class) gradebooks() (books [][]gradebook.Sheet) {
 	return books
 }
 
-// sameStudents reports whether two tables share at least half of the students of the shorter one.
-// Those who have left the class since the earlier table do not count.
+// sameStudents reports whether two tables share at least half of the students of the shorter one,
+// or whether the later one lacks only those who have left the class.
 func (c *Class) sameStudents(later, earlier *class.List) bool {
-	shared, others := 0, 0
+	shared, isComplete := 0, true
 	for _, s := range earlier.Students {
 		if _, ok := later.Named(s.ID); ok {
 			shared++
-		} else if !c.hasLeft(s, earlier) {
-			others++
+		} else if isComplete {
+			isComplete = c.hasLeft(s, earlier)
 		}
 	}
-	return 2*shared >= min(len(later.Students), shared+others)
+	return isComplete || 2*shared >= min(len(later.Students), len(earlier.Students))
 }
 
 func (c *Class) hasLeft(s class.Student, from *class.List) bool {
