@@ -1,102 +1,151 @@
-package grading
+package pipeline
 
 import (
+	"cmp"
 	"fmt"
-	"regexp"
-	"strconv"
+	"slices"
 	"strings"
+
+	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/grade/feedback"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/folder"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/material"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
 )
 
-// WrittenCheck names the made-up check that adds a written answer's share to an exercise's maximum.
-const WrittenCheck = "written answer"
-
-// WrittenLine names a line by hand that marks a written answer, such as written04y-kqzvmwpa-of-5.
-type WrittenLine struct {
-	// Number is that of the exercise.
-	Number string
-	// Tag stands for the answer's text. A line without one marks any text.
-	Tag string
-	// OutOf is the share at the time of marking, so that the mark follows a change of the share.
-	// If it is 0, the mark is in today's points.
-	OutOf int
+// collectWrittenAnswers writes a file for each of the class's own exercises that asks for a text.
+func (c *Class) collectWrittenAnswers() {
+	for _, own := range c.Material.Own {
+		if own.Problem != nil || !own.AsksForText() {
+			continue
+		}
+		name := "answers/" + own.Name + ".txt"
+		list := c.listForBonus
+		if c.request.Course.Listed(own.Name).Written > 0 {
+			list = c.listForMarks
+		}
+		if text := list(own, c.dir.Path(folder.Out, name)); text != "" {
+			c.files[name] = []byte(text)
+		}
+	}
 }
 
-// WrittenOf returns the line for a text in an exercise, without a maximum.
-func WrittenOf(exercise, tag string) WrittenLine {
-	number, _, _ := strings.Cut(exercise, "-")
-	return WrittenLine{Number: number, Tag: tag}
+// listForMarks returns the text of the file at path, for answers that have a share of the points.
+func (c *Class) listForMarks(own *material.Own, path string) (text string) {
+	var unmarked, missing []string
+	answers := c.Book.WrittenAnswers(own.Name, asRules(c.marks))
+	hasAnswered := map[string]bool{}
+	for _, a := range answers {
+		hasAnswered[a.Owner] = hasAnswered[a.Owner] || a.Text != ""
+	}
+	for _, a := range answers {
+		name := cmp.Or(a.Who.String(), a.Owner)
+		text += listed(fmt.Sprintf("%s (%s): %s", name, a.File, c.lineOf(a)), a.Text)
+		if a.NeedsMark {
+			unmarked = append(unmarked, name)
+		}
+		if !hasAnswered[a.Owner] {
+			missing = append(missing, a.File)
+		}
+	}
+	number := folder.Number(own.Name)
+	if unmarked != nil {
+		c.Notices.Decide("%s: %s is unknown until the written answer is marked: read it in %s, and enter its points in the line of %s whose exercise begins with written%[2]s",
+			strings.Join(slices.Compact(unmarked), ", "), number, path, c.request.Course.ByHand.Text)
+	}
+	if missing != nil {
+		c.Notices.Note("no written answer to %s was found in %s; to mark one that is elsewhere, add a line with the exercise written%[1]s to %[3]s",
+			number, strings.Join(missing, ", "), c.request.Course.ByHand.Text)
+	}
+	return text
 }
 
-func (l WrittenLine) String() string {
-	name := "written" + l.Number
-	if l.Tag != "" {
-		name += "-" + l.Tag
+// listForBonus returns the text of the file at path, for answers that can only earn a bonus.
+func (c *Class) listForBonus(own *material.Own, path string) (text string) {
+	var unmarked []string
+	for _, r := range grade.Best(c.Reports) {
+		if r.Exercise != own.Name {
+			continue
+		}
+		n, err := r.From.Read()
+		if err != nil {
+			continue // its report says so
+		}
+		name := cmp.Or(r.From.Who.String(), r.Student)
+		answer := own.Reader.WrittenAnswer(n)
+		text += listed(fmt.Sprintf("%s (%s)", name, r.Submission), answer.Text)
+		if answer.Text != "" && !answer.IsModel && !r.ByHand {
+			unmarked = append(unmarked, name)
+		}
 	}
-	if l.OutOf > 0 {
-		name += fmt.Sprint("-of-", l.OutOf)
+	if unmarked != nil {
+		c.Notices.Decide("%s: the written answer in %s is not marked: read it in %s, and enter a bonus in %s, even if it is 0; or give it a share of the points, with written in the course file",
+			strings.Join(unmarked, ", "), folder.Number(own.Name), path, c.request.Course.ByHand.Text)
 	}
-	return name
+	return text
 }
 
-var writtenLine = regexp.MustCompile(`^written(\d\d[a-z])(?:-([a-z]{3,}))?(?:-of-([1-9]\d{0,5}))?$`)
-
-// WrittenFor reports whether a name is that of such a line, and returns its parts.
-func WrittenFor(name string) (WrittenLine, bool) {
-	match := writtenLine.FindStringSubmatch(name)
-	if match == nil {
-		return WrittenLine{}, false
-	}
-	outOf, _ := strconv.Atoi(match[3]) // it is 0 if there is none
-	return WrittenLine{match[1], match[2], outOf}, true
+func listed(heading, answer string) string {
+	indented := strings.ReplaceAll(cmp.Or(answer, "(no answer)"), "\n", "\n    ")
+	return fmt.Sprintf("%s\n\n    %s\n\n", heading, indented)
 }
 
-// writtenKey identifies the mark of a student or a team for one text.
-type writtenKey struct{ name, number, tag string }
-
-// writtenMark is so many points out of a maximum, which may be 0 as in a [WrittenLine].
-type writtenMark struct{ points, outOf float64 }
-
-// in returns the mark's points, given today's share.
-func (m writtenMark) in(share float64) float64 {
-	if m.outOf == 0 {
-		return m.points
-	}
-	return m.points * share / m.outOf
-}
-
-// WrittenResult is what the written answer of an attempt earns.
-type WrittenResult struct {
-	Points Range
-	// Marked reports that the points do not merely follow from a missing answer.
-	Marked bool
-	// Reason explains known points to the student.
-	Reason string
-}
-
-// written returns the zero value for an exercise without a share for a written answer. The
-// student's own line comes before the team's, and a line with the answer's tag before one without.
-func (c Course) written(a Attempt, student string, e Exercise) WrittenResult {
-	marked := func(points float64) WrittenResult {
-		reason := fmt.Sprintf("The checks gave %s of %s points, and the written answer %s of %s.",
-			Number(a.Score), Number(e.Points-e.Written), Number(points), Number(e.Written))
-		return WrittenResult{exactly(points), true, reason}
-	}
-	if e.Written == 0 {
-		return WrittenResult{}
-	}
-	number, _, _ := strings.Cut(e.Name, "-")
-	for _, name := range []string{student, c.teamOf(student, e).Name} {
-		for _, tag := range []string{a.AnswerTag, ""} {
-			if m, ok := c.writtenMarks[writtenKey{name, number, tag}]; ok && name != "" {
-				return marked(m.in(e.Written))
+// linesForMarks returns a report for each line that the table of points by hand needs for written answers.
+func (c *Class) linesForMarks() (lines []grade.Report) {
+	for _, e := range c.request.Course.Exercises {
+		if e.Written == 0 {
+			continue
+		}
+		for _, a := range c.Book.WrittenAnswers(e.Name, asRules(c.marks)) {
+			if a.NeedsMark {
+				lines = append(lines, grade.Report{Student: a.Owner, Exercise: c.lineOf(a), From: grade.Submission{Who: a.Who}})
 			}
 		}
 	}
-	switch {
-	case a.IsModelAnswer:
-		return marked(e.Written)
-	case a.AnswerTag == "":
-		return WrittenResult{Reason: fmt.Sprintf("The written answer is missing, so it earns 0 of its %s points.", Number(e.Written))}
+	return lines
+}
+
+// lineOf returns the name of the line for an answer. If the table has one, that keeps the maximum that it was written with.
+func (c *Class) lineOf(a gradebook.WrittenAnswer) string {
+	for _, m := range c.marks {
+		if line, ok := grading.WrittenFor(m.Exercise); ok && m.Student == a.Owner && line.Number == a.Line.Number && line.Tag == a.Line.Tag {
+			return m.Exercise
+		}
 	}
-	return WrittenResult{Points: Range{0, e.Written}}
+	return a.Line.String()
+}
+
+// mayBeMisplaced reports whether a line would replace a whole grade by a number that may be meant for its
+// written answer. It then asks about the line.
+func (r *Run) mayBeMisplaced(file HandFile, m feedback.Mark) bool {
+	if m.Points == nil || m.Relative || m.Comment != "" {
+		return false
+	}
+	points := float64(*m.Points) + m.Fraction
+	if points == 0 || points > float64(r.Book.Course.Listed(m.Exercise).Written) {
+		return false
+	}
+	r.Notices.Decide("%s, line %d, for %s, is not used: its %s would replace the whole grade. If it is the mark of the written answer, move it to the line whose exercise begins with written%s; otherwise add a comment to confirm it",
+		file.Path, m.Line, cmp.Or(m.Name, m.Student), grading.Number(points), folder.Number(m.Exercise))
+	return true
+}
+
+// acceptsMark reports whether a line that marks a written answer can be used, and otherwise says why not.
+func (r *Run) acceptsMark(file HandFile, m feedback.Mark, share int) bool {
+	line, _ := grading.WrittenFor(m.Exercise)
+	most := cmp.Or(line.OutOf, share)
+	var reason string
+	switch {
+	case m.Points == nil:
+		return true
+	case share == 0:
+		reason = "the course file gives this written answer no share of the points; add the setting written to its exercise"
+	case m.Relative || m.Excused || float64(*m.Points)+m.Fraction > float64(most):
+		reason = fmt.Sprintf("a written answer gets a number from 0 to %d under points; a bonus or EX belongs in the line of the exercise itself", most)
+	default:
+		return true
+	}
+	r.Notices.Decide("%s, line %d, for %s, is not used: %s", file.Path, m.Line, cmp.Or(m.Name, m.Student), reason)
+	return false
 }
