@@ -37,10 +37,10 @@ ARG JUPYTERHUB=5.5.4
 RUN umask 0 && go run ./pkg/lab --setup-only \
  && pip install --no-cache-dir --no-compile "jupyterhub==$JUPYTERHUB" \
  && python -m compileall -q .faultline/venv \
- && ln -s /opt/faultline/pkg/jupyter/server/jupyterhub-singleuser .faultline/bin/
+ && ln -s /opt/faultline/pkg/lab/jupyter/server/jupyterhub-singleuser .faultline/bin/
 
 WORKDIR /home/student/work
 RUN umask 0 && faultline lab --setup-only
-COPY pkg/internal/publish/notices/NOTICES.txt /usr/share/doc/faultline/
+COPY pkg/internal/source/notices/NOTICES.txt /usr/share/doc/faultline/
 EXPOSE 8888
 CMD ["faultline", "lab", "--no-browser", "--ip", "0.0.0.0", "--port", "8888"]

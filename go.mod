@@ -85,4 +85,4 @@ tool (
 	honnef.co/go/tools/cmd/staticcheck
 )
 
-ignore ./pkg/web/node_modules
+ignore ./pkg/internal/viewer/web/node_modules

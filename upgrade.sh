@@ -15,7 +15,7 @@ upgrade() {
 	trap 'rm -rf "$work"' EXIT
 	git archive -o "$work/sources.tar" "$target" go.mod go.sum pkg
 	tar -x -f "$work/sources.tar" -C "$work"
-	GOWORK=off go -C "$work" build -buildvcs=false -o upgrade ./pkg/internal/command/upgrade
+	GOWORK=off go -C "$work" build -buildvcs=false -o upgrade ./pkg/internal/course/upgrade
 	"$work/upgrade" "$target"
 }
 

@@ -35,7 +35,7 @@ def start_hub(work: Path, address: str, hub_api: str, proxy_api: str) -> subproc
     go = json.loads(subprocess.check_output(["go", "env", "-json", "GOPATH", "GOCACHE", "GOMODCACHE"]))
     local = ROOT / ".faultline"
     # As in the image: these come first, and Go's folders do not lie in the home.
-    path = [ROOT / "pkg/jupyter/server", local / "bin", local / "venv/bin", os.environ["PATH"]]
+    path = [ROOT / "pkg/lab/jupyter/server", local / "bin", local / "venv/bin", os.environ["PATH"]]
     env = os.environ | {"PYTHONPATH": str(packages), "PATH": ":".join(map(str, path))}
     config = {
         "JupyterHub.bind_url": address,

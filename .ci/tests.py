@@ -38,11 +38,11 @@ class Test:
 
 
 EXERCISES = "./pkg/course"
-NOTEBOOKS = "./pkg/jupyter/notebooktest"
-SANDBOX = "./pkg/sandbox"
-VSCODE = "./pkg/internal/publish/vscode"
+NOTEBOOKS = "./pkg/internal/testkit/notebooktest"
+SANDBOX = "./pkg/internal/grading/sandbox"
+VSCODE = "./pkg/lab/vscode"
 # The slow tests of these packages compile for other systems, or measure distributions.
-COSTLY = "./pkg/sim/golden ./pkg/program/toolchain ./pkg/consensus/etcdraft ./pkg/gossip"
+COSTLY = "./pkg/internal/testkit/golden ./pkg/lab/toolchain ./pkg/consensus/etcdraft ./pkg/gossip"
 # The step full/exercises validates the same versions as this test, with its seeds and more, and in the sandbox.
 VALIDATION = "TestExercisesAreFinished"
 
@@ -64,7 +64,7 @@ SUITES = {
     "full/upgrade": [Suite("browser,upgrade", only="upgrade")],
     "full/first-visit": [Suite("browser,firstvisit", only="firstvisit")],
     "full/cell-cost": [
-        Suite("browser,slow,speed", "./pkg/jupyter/labtest ./pkg/internal/publish/reader", only="speed"),
+        Suite("browser,slow,speed", "./pkg/internal/testkit/labtest ./pkg/internal/site/reader", only="speed"),
     ],
     "full/gonb": [Suite("gonb", only="gonb")],
     "full/install": [Suite("install", only="install")],

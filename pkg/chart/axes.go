@@ -3,7 +3,7 @@ package chart
 import (
 	"math"
 
-	"github.com/faultline-go/faultline/pkg/chart/draw"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
 )
 
 // layer is a part of a chart with axes, such as the line of a series.

@@ -1,7 +1,7 @@
 package chart
 
 import (
-	"github.com/faultline-go/faultline/pkg/chart/draw"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/chart/draw"
-	"github.com/faultline-go/faultline/pkg/internal/show"
+	"github.com/faultline-go/faultline/pkg/internal/text/show"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

@@ -3,7 +3,7 @@ package chart
 import (
 	"math"
 
-	"github.com/faultline-go/faultline/pkg/chart/draw"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
 )
 
 // A series that later ones would hide is drawn wider, so that it shows on both

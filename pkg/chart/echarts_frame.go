@@ -8,7 +8,7 @@ import (
 
 	"github.com/go-echarts/go-echarts/v2/opts"
 
-	"github.com/faultline-go/faultline/pkg/chart/draw"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
 )
 
 // echart is an option while it is put together. pane is the one whose series

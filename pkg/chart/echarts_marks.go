@@ -5,7 +5,7 @@ import (
 
 	"github.com/go-echarts/go-echarts/v2/opts"
 
-	"github.com/faultline-go/faultline/pkg/chart/draw"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
 )
 
 // spot is an end of a remark, in coordinates of the axes.

@@ -5,7 +5,7 @@ import (
 
 	"github.com/go-echarts/go-echarts/v2/opts"
 
-	"github.com/faultline-go/faultline/pkg/chart/draw"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
 )
 
 // series is one of an option's series. Go-echarts' own has no form for a

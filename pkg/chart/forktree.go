@@ -5,7 +5,7 @@ import (
 	"math"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/wording"
+	"github.com/faultline-go/faultline/pkg/internal/text/wording"
 )
 
 // Block is one block of a chain, or of a branch beside it.

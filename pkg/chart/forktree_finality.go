@@ -5,8 +5,8 @@ import (
 	"image/color"
 	"slices"
 
-	"github.com/faultline-go/faultline/pkg/chart/draw"
-	"github.com/faultline-go/faultline/pkg/internal/wording"
+	"github.com/faultline-go/faultline/pkg/internal/text/wording"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
 )
 
 // finality is how a fork tree draws a checkpoint, or a block before a finalised one.

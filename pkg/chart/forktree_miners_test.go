@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/convert"
+	"github.com/faultline-go/faultline/pkg/internal/system/convert"
 )
 
 func minedBy(miners ...string) *tree {

@@ -1,6 +1,6 @@
 package chart
 
-import "github.com/faultline-go/faultline/pkg/chart/draw"
+import "github.com/faultline-go/faultline/pkg/internal/viewer/draw"
 
 // frame is a picture of one pane, or of several below each other that share
 // their X axis.

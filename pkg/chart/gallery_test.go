@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/chart/draw"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
 )
 
 // spy is a surface that keeps where texts are, and finds what cannot be drawn.

@@ -6,7 +6,7 @@ import (
 	"iter"
 	"math"
 
-	"github.com/faultline-go/faultline/pkg/chart/draw"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
 )
 
 // mostGapsNamed is how many points without a value a legend lists for one series.

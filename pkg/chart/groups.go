@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/chart/draw"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
 	hues "github.com/faultline-go/faultline/pkg/internal/viewer/palette"
 	"github.com/faultline-go/faultline/pkg/sim"
 )

@@ -5,7 +5,7 @@ import (
 	"image/color"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/chart/draw"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
 )
 
 // ChainBlock is one block in a [HashChain].

@@ -5,9 +5,9 @@ import (
 	"image/color"
 	"slices"
 
-	"github.com/faultline-go/faultline/pkg/chart/draw"
 	"github.com/faultline-go/faultline/pkg/check"
-	"github.com/faultline-go/faultline/pkg/internal/convert"
+	"github.com/faultline-go/faultline/pkg/internal/system/convert"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
 )
 
 // historyKind is how an operation looks.

@@ -3,7 +3,7 @@ package chart
 import (
 	"fmt"
 
-	"github.com/faultline-go/faultline/pkg/chart/draw"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
 )
 
 // entry is one line of a legend: a label and how to draw its key into a box.

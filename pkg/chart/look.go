@@ -4,7 +4,7 @@ import (
 	"image/color"
 	"math"
 
-	"github.com/faultline-go/faultline/pkg/chart/draw"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
 )
 
 // look is how one series differs from the others: by colour, dash and marker.

@@ -3,7 +3,7 @@ package chart
 import (
 	"fmt"
 
-	"github.com/faultline-go/faultline/pkg/chart/draw"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
 )
 
 // MerkleTree is a Merkle tree, and a verifier's attempt to check one of its leaves.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/faultline-go/faultline/pkg/chart/draw"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 )
 

@@ -9,7 +9,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 // nasty are charts at the ends of what is allowed: long texts, many series and

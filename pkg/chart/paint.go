@@ -5,7 +5,7 @@ import (
 	"math"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/chart/draw"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
 )
 
 func (s *scene) paint(c draw.Canvas) {

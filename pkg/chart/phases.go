@@ -5,7 +5,7 @@ import (
 	"image/color"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/chart/draw"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
 )
 
 // Phase is a named stretch of a run, such as a protocol's "prepare".

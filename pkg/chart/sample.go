@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/stats"
+	"github.com/faultline-go/faultline/pkg/internal/library/stats"
 )
 
 // Sample is a list of measured values, one per run, in any order.

@@ -1,6 +1,6 @@
 package chart
 
-import "github.com/faultline-go/faultline/pkg/chart/draw"
+import "github.com/faultline-go/faultline/pkg/internal/viewer/draw"
 
 // sheet is a picture without a plot's axes: under the usual title and legend
 // and above the usual note it has a body with a layout of its own.

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/chart/draw"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"math"
 
-	"github.com/faultline-go/faultline/pkg/chart/draw"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
 )
 
 // Spec holds the settings that all charts share. Only the axes' labels are required.

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/chart/draw"
-	"github.com/faultline-go/faultline/pkg/internal/wording"
+	"github.com/faultline-go/faultline/pkg/internal/text/wording"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

@@ -5,7 +5,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/faultline-go/faultline/pkg/chart/draw"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/figure"
 )
 

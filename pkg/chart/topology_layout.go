@@ -4,7 +4,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/faultline-go/faultline/pkg/chart/draw"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
 )
 
 // layout places the nodes in a square from -1 to 1, Y upwards.

@@ -11,9 +11,9 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/course"
-	"github.com/faultline-go/faultline/pkg/grade"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
-	"github.com/faultline-go/faultline/pkg/jupyter"
+	"github.com/faultline-go/faultline/pkg/internal/grading/gradebook"
+	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
+	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 )
 
 // addedExercises returns the numbers of the exercises that an earlier release did not have. A

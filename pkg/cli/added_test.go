@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 )
 
 func TestOnlyAnUpgradedSiteIsToldOfAddedExercises(t *testing.T) {

@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/course"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
-	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
+	"github.com/faultline-go/faultline/pkg/internal/grading/coursefile"
+	"github.com/faultline-go/faultline/pkg/internal/source/bundle"
 )
 
 func TestAHandOutSaysWhatToRead(t *testing.T) {

@@ -15,11 +15,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/exercise/version"
-	"github.com/faultline-go/faultline/pkg/grade"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/pipeline"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/internal/course/version"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
+	"github.com/faultline-go/faultline/pkg/internal/grading/coursefile"
+	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 func TestPointsByHandSurviveAForgottenFlag(t *testing.T) {
@@ -132,9 +132,9 @@ func TestRightVersionsAreCompared(t *testing.T) {
 
 // TestGradingLibrariesStayOutOfCells allows them only in packages for grading a class.
 func TestGradingLibrariesStayOutOfCells(t *testing.T) {
-	allowed := []string{"pkg/internal/classroom/table", "pkg/internal/classroom/coursefile", "pkg/internal/classroom/gradebook",
-		"pkg/internal/classroom/folder", "pkg/internal/classroom/pipeline", "pkg/internal/classroom/people",
-		"pkg/grade/class", "pkg/grade/feedback", "pkg/cli"}
+	allowed := []string{"pkg/internal/grading/table", "pkg/internal/grading/coursefile", "pkg/internal/grading/gradebook",
+		"pkg/internal/grading/folder", "pkg/internal/grading", "pkg/internal/grading/people",
+		"pkg/internal/grading/roster", "pkg/internal/grading/report", "pkg/cli"}
 	for importer, imports := range importsOf(t) {
 		for _, path := range imports {
 			restricted := strings.Contains(path, "yaml") || strings.Contains(path, "excelize") || slices.Contains(allowed[:4], within(path))

@@ -6,4 +6,4 @@
 set -eu
 mine=$PWD
 cd "$(dirname "$0")"
-GOWORK=off exec go run ./pkg/internal/command/takeupdate "$mine"
+GOWORK=off exec go run ./pkg/internal/course/takeupdate "$mine"

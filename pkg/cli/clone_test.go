@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/course"
-	"github.com/faultline-go/faultline/pkg/internal/layout"
+	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/committed"
 )
 

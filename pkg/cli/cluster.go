@@ -19,11 +19,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/faultline-go/faultline/pkg/consensus"
-	"github.com/faultline-go/faultline/pkg/internal/command/terminal"
-	"github.com/faultline-go/faultline/pkg/internal/command/terminal/editor"
-	"github.com/faultline-go/faultline/pkg/internal/gorelease"
+	"github.com/faultline-go/faultline/pkg/internal/library/protocols"
 	"github.com/faultline-go/faultline/pkg/internal/network/localcluster"
-	"github.com/faultline-go/faultline/pkg/internal/protocols"
+	"github.com/faultline-go/faultline/pkg/internal/source/gorelease"
+	"github.com/faultline-go/faultline/pkg/internal/text/terminal"
+	"github.com/faultline-go/faultline/pkg/internal/text/terminal/editor"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

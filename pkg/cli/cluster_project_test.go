@@ -16,10 +16,10 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise/coin/fullnode"
-	"github.com/faultline-go/faultline/pkg/exercise/version"
-	"github.com/faultline-go/faultline/pkg/grade"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/internal/course/version"
+	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 // nodeNotebook writes a notebook of 20b that holds a version of the solution.

@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/course"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 func clusterSession(t *testing.T, input string, args ...string) string {

@@ -10,13 +10,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/exercise/release"
-	"github.com/faultline-go/faultline/pkg/grade"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/leak"
+	"github.com/faultline-go/faultline/pkg/internal/course/leak"
+	"github.com/faultline-go/faultline/pkg/internal/course/release"
+	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
-	"github.com/faultline-go/faultline/pkg/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 	"github.com/faultline-go/faultline/pkg/nb"
-	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
 const solutionOffer = "Compare your code with our solution in %s"

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 )
 
 func TestOurSolutionIsOfferedAfterFullMarks(t *testing.T) {

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 const mutexExercise = "exercises/04x-mutex.ipynb"
@@ -18,7 +18,7 @@ const mutexExercise = "exercises/04x-mutex.ipynb"
 func releasedClass(t *testing.T) office {
 	sample.Slow(t)
 	o := office{t, t.TempDir()}
-	if err := os.CopyFS(o.dir, os.DirFS(clone+"/pkg/internal/classroom/material/_versions/class-7866d0fa")); err != nil {
+	if err := os.CopyFS(o.dir, os.DirFS(clone+"/pkg/internal/grading/material/_versions/class-7866d0fa")); err != nil {
 		t.Fatal(err)
 	}
 	return o
@@ -98,7 +98,7 @@ func TestACorrectedHelperKeepsTheGradeOfCorrectWork(t *testing.T) {
 	sample.Slow(t)
 	const exercise = "exercises/01x-sum.ipynb"
 	o := office{t, t.TempDir()}
-	corrected := o.read(clone + "/pkg/internal/classroom/material/_versions/01x-sum.ipynb")
+	corrected := o.read(clone + "/pkg/internal/grading/material/_versions/01x-sum.ipynb")
 	flawed := strings.NewReplacer("return 2 * n", "return n", "base = 6", "base = 5", "5*n+n/2+58", "4*n+n/2+57").Replace(corrected)
 	o.write("course.yaml", "timezone: UTC\nexercises: {01x: {points: 10}}\n")
 	o.write("roster.csv", "ID,Name\nann,Ann Berg\nben,Ben Lund\n")
@@ -138,7 +138,7 @@ func TestACorrectedNodeOfTheChecksNeedsNoDecision(t *testing.T) {
 		right    = "5*m.N + m.N/2 + 35"
 	)
 	o := office{t, t.TempDir()}
-	original := o.read(clone + "/pkg/internal/classroom/material/_versions/01x-sum.ipynb")
+	original := o.read(clone + "/pkg/internal/grading/material/_versions/01x-sum.ipynb")
 	handIn := func(path, terms string, edits ...string) {
 		answer := strings.Replace(o.read(o.path("out/handout/"+exercise)), stub, "a.base += "+terms+" - m.N; env.Send(1, Query{m.N})", 1)
 		answer = strings.Replace(answer, stub, "env.Output(Total{a.base + m.N})", 1)

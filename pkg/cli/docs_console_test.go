@@ -16,7 +16,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 // TestDocsShowWhatCommandsPrint runs the console blocks of each page, in their order and

@@ -15,13 +15,13 @@ import (
 	"testing/fstest"
 
 	"github.com/faultline-go/faultline/pkg/course"
-	"github.com/faultline-go/faultline/pkg/exercise/release"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/leak"
-	"github.com/faultline-go/faultline/pkg/internal/layout"
-	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
-	"github.com/faultline-go/faultline/pkg/internal/publish/notices"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/course/leak"
+	"github.com/faultline-go/faultline/pkg/internal/course/release"
+	"github.com/faultline-go/faultline/pkg/internal/source/bundle"
+	"github.com/faultline-go/faultline/pkg/internal/source/layout"
+	"github.com/faultline-go/faultline/pkg/internal/source/notices"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/committed"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 // embeddedIn returns the files that `go build` embeds in the program at root.
@@ -52,7 +52,7 @@ var (
 )
 
 // sampleExercise shows instructors how to write an exercise, so the program needs it with its solution.
-const sampleExercise = "pkg/internal/classroom/folder/sample/exercises/07x-two-phase-commit.ipynb"
+const sampleExercise = "pkg/internal/grading/folder/sample/exercises/07x-two-phase-commit.ipynb"
 
 // TestEmbeddedSources compares what the program embeds with what a class gets.
 func TestEmbeddedSources(t *testing.T) {

@@ -14,8 +14,8 @@ import (
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
 	"github.com/faultline-go/faultline/pkg/experiment"
 	"github.com/faultline-go/faultline/pkg/game"
-	"github.com/faultline-go/faultline/pkg/internal/extension"
-	"github.com/faultline-go/faultline/pkg/internal/protocols"
+	"github.com/faultline-go/faultline/pkg/internal/library/extension"
+	"github.com/faultline-go/faultline/pkg/internal/library/protocols"
 	"github.com/faultline-go/faultline/pkg/zoo"
 )
 

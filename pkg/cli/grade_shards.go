@@ -8,9 +8,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/faultline-go/faultline/pkg/grade"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/pipeline"
-	"github.com/faultline-go/faultline/pkg/internal/shard"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
+	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
+	"github.com/faultline-go/faultline/pkg/internal/system/shard"
 )
 
 // checkSplit refuses flags that do not go with --shard or --merge.

@@ -7,7 +7,7 @@ import (
 	"io"
 	"slices"
 
-	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 )
 
 func writeGradescope(path string, r grade.Report) error {

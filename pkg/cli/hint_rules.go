@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/steps"
+	"github.com/faultline-go/faultline/pkg/internal/library/steps"
 )
 
 // The web version has the rules of this file in progress.js. Both are tested with testdata/progress.json.

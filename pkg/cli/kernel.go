@@ -11,9 +11,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/faultline-go/faultline/pkg/internal/publish/vscode"
-	"github.com/faultline-go/faultline/pkg/internal/setup"
-	"github.com/faultline-go/faultline/pkg/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
+	"github.com/faultline-go/faultline/pkg/lab/vscode"
 )
 
 func newKernel() *cobra.Command {

@@ -5,8 +5,8 @@ package cli
 import (
 	"github.com/spf13/cobra"
 
-	"github.com/faultline-go/faultline/pkg/internal/command/labcommand"
-	"github.com/faultline-go/faultline/pkg/internal/setup"
+	"github.com/faultline-go/faultline/pkg/lab/labcommand"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 func newLab() *cobra.Command {

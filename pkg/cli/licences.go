@@ -5,7 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/faultline-go/faultline/pkg/internal/publish/notices"
+	"github.com/faultline-go/faultline/pkg/internal/source/notices"
 )
 
 func newLicences() *cobra.Command {

@@ -12,11 +12,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/material"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
-	"github.com/faultline-go/faultline/pkg/jupyter"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/internal/grading/coursefile"
+	"github.com/faultline-go/faultline/pkg/internal/grading/material"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
+	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 const (
@@ -31,7 +31,7 @@ func ringClass(t *testing.T) office {
 	o := office{t, t.TempDir()}
 	o.write("course.yaml", "timezone: UTC\nexercises: {00a: {}, 02b: {points: 10}}\n")
 	o.write("roster.csv", "ID,Name\nann,Ann Berg\n")
-	o.write(ringExercise, o.read(clone+"/pkg/internal/classroom/material/_versions/02b-ring-election.ipynb"))
+	o.write(ringExercise, o.read(clone+"/pkg/internal/grading/material/_versions/02b-ring-election.ipynb"))
 	o.replace(ringExercise, "Points: 40,", "Points: 40, Hints: []string{`Who tells the others?`},")
 	o.write("lessons/21-rings.ipynb", ringLesson)
 	o.write("lessons/03-unreliable-networks.ipynb", ringLesson)

@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/mod/sumdb/dirhash"
 
-	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
+	"github.com/faultline-go/faultline/pkg/internal/source/bundle"
 )
 
 // ownSums returns the lines of go.sum for the module version that this program was

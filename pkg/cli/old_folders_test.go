@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/exercise/version"
-	"github.com/faultline-go/faultline/pkg/internal/layout"
+	"github.com/faultline-go/faultline/pkg/internal/course/version"
+	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 )
 
 func TestResetInAClassFolderOf7caf8003(t *testing.T) {

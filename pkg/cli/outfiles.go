@@ -6,7 +6,7 @@ import (
 	"io"
 	"os"
 
-	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
+	"github.com/faultline-go/faultline/pkg/internal/system/atomicfile"
 )
 
 // outFiles are files that a verb writes all at once at its end: until keep,

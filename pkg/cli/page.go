@@ -5,7 +5,7 @@ import (
 	"io"
 
 	"github.com/faultline-go/faultline/pkg/chart"
-	"github.com/faultline-go/faultline/pkg/web"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/web"
 )
 
 // page is a picture as a self-contained, interactive web page.

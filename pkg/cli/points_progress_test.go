@@ -5,8 +5,8 @@ package cli
 import (
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/exercise/release"
-	"github.com/faultline-go/faultline/pkg/jupyter"
+	"github.com/faultline-go/faultline/pkg/internal/course/release"
+	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 )
 
 // An update of the hand-out may bring other points for an exercise that the student has begun.

@@ -8,9 +8,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/pipeline"
-	"github.com/faultline-go/faultline/pkg/internal/wording"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
+	"github.com/faultline-go/faultline/pkg/internal/grading/coursefile"
+	"github.com/faultline-go/faultline/pkg/internal/text/wording"
 )
 
 // writeNotebooks writes the quizzes that the folder lacks. It never changes a quiz that

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/internal/testkit/committed"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 // TestReadmeCharts keeps the README's charts equal to the outputs of the notebooks' cells.

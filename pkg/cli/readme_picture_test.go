@@ -74,7 +74,7 @@ func TestHomeRecording(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	wantGenerated(t, "../web/src/components/home/recording.json", string(recording)+"\n")
+	wantGenerated(t, "../internal/viewer/web/src/components/home/recording.json", string(recording)+"\n")
 }
 
 // inWords names Raft's messages as the opening of lesson 10 does.

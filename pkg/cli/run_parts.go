@@ -10,9 +10,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/faultline-go/faultline/pkg/experiment"
-	"github.com/faultline-go/faultline/pkg/internal/convert"
-	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
-	"github.com/faultline-go/faultline/pkg/internal/shard"
+	"github.com/faultline-go/faultline/pkg/internal/source/bundle"
+	"github.com/faultline-go/faultline/pkg/internal/system/convert"
+	"github.com/faultline-go/faultline/pkg/internal/system/shard"
 )
 
 // record makes the job's runs, or those of its shard, and writes each to a file as it finishes.

@@ -13,9 +13,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/faultline-go/faultline/pkg/internal/classroom/material"
-	"github.com/faultline-go/faultline/pkg/jupyter"
-	"github.com/faultline-go/faultline/pkg/site"
+	"github.com/faultline-go/faultline/pkg/internal/grading/material"
+	"github.com/faultline-go/faultline/pkg/internal/site"
+	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 )
 
 func newSite() *cobra.Command {

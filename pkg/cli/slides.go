@@ -12,8 +12,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
-	"github.com/faultline-go/faultline/pkg/internal/publish/reader"
+	"github.com/faultline-go/faultline/pkg/internal/site/reader"
+	"github.com/faultline-go/faultline/pkg/internal/system/atomicfile"
 )
 
 func newSlides() *cobra.Command {

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/publish/reader"
+	"github.com/faultline-go/faultline/pkg/internal/site/reader"
 )
 
 func TestSlidesReplaceOnlySlides(t *testing.T) {

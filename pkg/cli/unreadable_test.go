@@ -11,9 +11,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/exercise/release"
-	"github.com/faultline-go/faultline/pkg/grade"
-	"github.com/faultline-go/faultline/pkg/jupyter"
+	"github.com/faultline-go/faultline/pkg/internal/course/release"
+	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
+	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 )
 
 const (

@@ -11,9 +11,9 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/grade"
-	"github.com/faultline-go/faultline/pkg/jupyter"
-	"github.com/faultline-go/faultline/pkg/validate"
+	"github.com/faultline-go/faultline/pkg/internal/grading/validate"
+	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
+	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 )
 
 func newValidate() *cobra.Command {
@@ -37,7 +37,7 @@ It writes the symptoms of each mistake to mistakes.json.`,
 			if err != nil {
 				return err
 			}
-			if list, err = withoutQuiz(list, "has no code to validate: go test ./pkg/internal/quiz tests its questions"); err != nil {
+			if list, err = withoutQuiz(list, "has no code to validate: go test ./pkg/internal/course/quiz tests its questions"); err != nil {
 				return err
 			}
 			if holes {

@@ -11,11 +11,11 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/grade"
-	"github.com/faultline-go/faultline/pkg/internal/setup"
-	"github.com/faultline-go/faultline/pkg/jupyter"
-	"github.com/faultline-go/faultline/pkg/program"
-	"github.com/faultline-go/faultline/pkg/program/toolchain"
+	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
+	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/program"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
+	"github.com/faultline-go/faultline/pkg/lab/toolchain"
 )
 
 // addWarnings adds to a report's note what the cell of its first failed check would warn of.

@@ -12,7 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	updating "github.com/faultline-go/faultline/pkg/internal/classroom/update"
+	updating "github.com/faultline-go/faultline/pkg/internal/course/update"
 )
 
 func newWatch() *cobra.Command {

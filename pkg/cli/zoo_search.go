@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/faultline-go/faultline/pkg/explore"
-	"github.com/faultline-go/faultline/pkg/internal/shard"
+	"github.com/faultline-go/faultline/pkg/internal/system/shard"
 	"github.com/faultline-go/faultline/pkg/zoo"
 )
 

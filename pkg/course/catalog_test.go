@@ -28,7 +28,7 @@ func TestTheManualListsEveryExercise(t *testing.T) {
 		number, _, _ := strings.Cut(e.Name, "-")
 		link := "](../../exercises/" + e.Name + ".ipynb) |"
 		if !strings.Contains(string(page), link) {
-			t.Errorf("add this row to the exercises in docs/learn/course.md, and run go test ./pkg/jupyter/notebooktest -run CourseMinutes -update:\n| [%s %s%s THE TASK | 0 |", number, e.Title, link)
+			t.Errorf("add this row to the exercises in docs/learn/course.md, and run go test ./pkg/internal/testkit/notebooktest -run CourseMinutes -update:\n| [%s %s%s THE TASK | 0 |", number, e.Title, link)
 		}
 	}
 }

@@ -6,9 +6,9 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/exercise/coin/wallet"
-	"github.com/faultline-go/faultline/pkg/internal/layout"
-	"github.com/faultline-go/faultline/pkg/notebook"
-	"github.com/faultline-go/faultline/pkg/program"
+	"github.com/faultline-go/faultline/pkg/internal/source/layout"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/program"
 )
 
 // The last code cell runs every role in a cluster, and adds nothing to the submission.

@@ -36,7 +36,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise/totalorder"
 	"github.com/faultline-go/faultline/pkg/exercise/vectorclock"
 	"github.com/faultline-go/faultline/pkg/exercise/warmup"
-	"github.com/faultline-go/faultline/pkg/internal/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
 )
 
 // Exercises are all that there are, in the order of their names.

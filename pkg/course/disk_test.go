@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 const aboutTheDisk = "What has been synced to [the disk](../notebooks/92-go-primer.ipynb#What-env-can-do) survives a crash. " +

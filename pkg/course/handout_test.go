@@ -17,7 +17,7 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 // TestNothingHandedOutSolvesAnExercise puts every function and node that a class

@@ -12,14 +12,14 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/exercise/release"
-	"github.com/faultline-go/faultline/pkg/grade"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
-	"github.com/faultline-go/faultline/pkg/internal/steps"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/internal/course/release"
+	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
+	"github.com/faultline-go/faultline/pkg/internal/library/steps"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
-var update = flag.Bool("update", false, "write the table of pkg/internal/steps")
+var update = flag.Bool("update", false, "write the table of pkg/internal/library/steps")
 
 const beginSolution = "// BEGIN SOLUTION\n"
 
@@ -71,7 +71,7 @@ func TestStepsAreCurrent(t *testing.T) {
 			t.Errorf("%s has no cell for the checks %v", e.Name, unnamed)
 		}
 	}
-	const path = "../internal/steps/steps.txt"
+	const path = "../internal/library/steps/steps.txt"
 	if *update {
 		if err := os.WriteFile(path, []byte(table.String()), 0o644); err != nil {
 			t.Fatal(err)

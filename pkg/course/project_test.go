@@ -6,9 +6,9 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/exercise/coin/wallet"
-	"github.com/faultline-go/faultline/pkg/grade"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 func readNotebook(t *testing.T, folder, name string) *notebook.Notebook {

@@ -6,7 +6,7 @@ import (
 )
 
 // announce tells the page's kernel which run begins, or with the check "" that
-// judging has ended; see pkg/site/kernel/watch.go.
+// judging has ended; see pkg/internal/site/kernel/watch.go.
 func announce(check string, seed uint64) {
 	show := js.Global().Get("faultlineShow")
 	if show.Type() != js.TypeFunction {

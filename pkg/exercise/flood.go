@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/text/wording"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster/fields"
-	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

@@ -7,8 +7,8 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// The limits that pkg/sandbox/guest sets for one event. TestOneJudge, in
-// pkg/site, tries both judges on either side of them.
+// The limits that pkg/lab/linked/guest sets for one event. TestOneJudge, in
+// pkg/internal/site, tries both judges on either side of them.
 const (
 	maxActions = 10_000
 	maxValue   = 64 << 10 // bytes of one message, record or text

@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/check"
+	"github.com/faultline-go/faultline/pkg/internal/text/wording"
 	card "github.com/faultline-go/faultline/pkg/internal/viewer/live"
-	"github.com/faultline-go/faultline/pkg/internal/wording"
 )
 
 // Mistake is one that people really make, and how it shows.

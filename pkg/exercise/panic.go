@@ -7,8 +7,8 @@ import (
 	runtimedebug "runtime/debug"
 	"strings"
 
+	"github.com/faultline-go/faultline/pkg/internal/text/wording"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
-	"github.com/faultline-go/faultline/pkg/internal/wording"
 )
 
 // panicIn is a panic that was passed on, with the function and the calls that it came from.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/steps"
+	"github.com/faultline-go/faultline/pkg/internal/library/steps"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

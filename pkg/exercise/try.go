@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/check"
-	"github.com/faultline-go/faultline/pkg/internal/steps"
+	"github.com/faultline-go/faultline/pkg/internal/library/steps"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

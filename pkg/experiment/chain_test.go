@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/experiment"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 // TestChainLatencies expects a lone client's update to take the service times

@@ -6,7 +6,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/consensus"
 	"github.com/faultline-go/faultline/pkg/consensus/casper"
 	"github.com/faultline-go/faultline/pkg/consensus/nakamoto"
-	"github.com/faultline-go/faultline/pkg/internal/protocols"
+	"github.com/faultline-go/faultline/pkg/internal/library/protocols"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

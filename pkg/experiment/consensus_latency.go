@@ -8,8 +8,8 @@ import (
 	"github.com/faultline-go/faultline/pkg/consensus"
 	"github.com/faultline-go/faultline/pkg/consensus/casper"
 	"github.com/faultline-go/faultline/pkg/consensus/nakamoto"
-	"github.com/faultline-go/faultline/pkg/internal/protocols"
-	"github.com/faultline-go/faultline/pkg/internal/twins"
+	"github.com/faultline-go/faultline/pkg/internal/library/protocols"
+	"github.com/faultline-go/faultline/pkg/internal/library/twins"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

@@ -6,7 +6,7 @@ import (
 	"math"
 	"strconv"
 
-	"github.com/faultline-go/faultline/pkg/internal/convert"
+	"github.com/faultline-go/faultline/pkg/internal/system/convert"
 )
 
 // WriteCSV writes one line for each point of the sweep and each metric. A line holds the

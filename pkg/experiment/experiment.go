@@ -25,8 +25,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/convert"
-	"github.com/faultline-go/faultline/pkg/internal/extension"
+	"github.com/faultline-go/faultline/pkg/internal/library/extension"
+	"github.com/faultline-go/faultline/pkg/internal/system/convert"
 )
 
 // Experiment is a named experiment. Its function must be pure: the same

@@ -7,7 +7,7 @@ import (
 	"runtime"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/parallel"
+	"github.com/faultline-go/faultline/pkg/internal/system/parallel"
 )
 
 // Job is an experiment to be run many times.

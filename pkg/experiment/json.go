@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/faultline-go/faultline/pkg/internal/stats"
+	"github.com/faultline-go/faultline/pkg/internal/library/stats"
 )
 
 // MarshalJSON writes {"experiment", "params", "runs", "seed", "metrics"}, the

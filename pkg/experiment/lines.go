@@ -10,7 +10,7 @@ import (
 	"math"
 	"strconv"
 
-	"github.com/faultline-go/faultline/pkg/internal/stats"
+	"github.com/faultline-go/faultline/pkg/internal/library/stats"
 )
 
 // WriteRunsJSON writes a line per run: {"experiment", "seed", "params",

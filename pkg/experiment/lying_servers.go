@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/consensus"
-	"github.com/faultline-go/faultline/pkg/internal/protocols"
+	"github.com/faultline-go/faultline/pkg/internal/library/protocols"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

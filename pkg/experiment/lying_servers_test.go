@@ -3,7 +3,7 @@ package experiment
 import (
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 // TestLyingServers: one voice is believed whatever it says; where servers check

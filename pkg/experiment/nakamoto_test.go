@@ -4,7 +4,7 @@ import (
 	"math"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 // TestForksFollowFromTheDelay: on any topology, the share of heights with a fork

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/command/spelling"
+	"github.com/faultline-go/faultline/pkg/internal/text/spelling"
 )
 
 // Kind is the type of a parameter.

@@ -3,7 +3,7 @@ package experiment
 import (
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 // TestPBFTIsQuadratic: 2n(n − 1) messages, whatever the delays; five delays from

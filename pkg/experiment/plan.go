@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/convert"
-	"github.com/faultline-go/faultline/pkg/internal/shard"
+	"github.com/faultline-go/faultline/pkg/internal/system/convert"
+	"github.com/faultline-go/faultline/pkg/internal/system/shard"
 )
 
 // plan describes the job that a file belongs to. It is in the first line of a shard's file

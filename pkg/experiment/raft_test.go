@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/experiment"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 // race is an election by §5.2 alone, written apart from pkg/sim and

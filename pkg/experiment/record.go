@@ -13,9 +13,9 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
-	"github.com/faultline-go/faultline/pkg/internal/parallel"
-	"github.com/faultline-go/faultline/pkg/internal/shard"
+	"github.com/faultline-go/faultline/pkg/internal/system/atomicfile"
+	"github.com/faultline-go/faultline/pkg/internal/system/parallel"
+	"github.com/faultline-go/faultline/pkg/internal/system/shard"
 )
 
 // RunFile says where Job.Record writes, and which runs it makes.

@@ -9,8 +9,8 @@ import (
 
 	"gonum.org/v1/gonum/mathext"
 
-	"github.com/faultline-go/faultline/pkg/internal/shard"
-	"github.com/faultline-go/faultline/pkg/internal/stats"
+	"github.com/faultline-go/faultline/pkg/internal/library/stats"
+	"github.com/faultline-go/faultline/pkg/internal/system/shard"
 )
 
 // Result holds the measurements of all runs with one setting of the parameters.

@@ -10,7 +10,7 @@ import (
 	"syscall/js"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/copies"
+	"github.com/faultline-go/faultline/pkg/internal/system/copies"
 )
 
 // In a web page a program has one thread. To use more cores, it starts

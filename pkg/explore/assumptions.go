@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/restrict"
-	"github.com/faultline-go/faultline/pkg/internal/wording"
+	"github.com/faultline-go/faultline/pkg/internal/library/restrict"
+	"github.com/faultline-go/faultline/pkg/internal/text/wording"
 )
 
 // usage is a set of things that nodes have done and that a search does not follow in

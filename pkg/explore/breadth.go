@@ -7,7 +7,7 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"github.com/faultline-go/faultline/pkg/internal/parallel"
+	"github.com/faultline-go/faultline/pkg/internal/system/parallel"
 )
 
 // The search goes level by level: all states that k events lead to, then those

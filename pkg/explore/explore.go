@@ -20,8 +20,8 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/faultline-go/faultline/pkg/internal/parallel"
-	"github.com/faultline-go/faultline/pkg/internal/show"
+	"github.com/faultline-go/faultline/pkg/internal/system/parallel"
+	"github.com/faultline-go/faultline/pkg/internal/text/show"
 )
 
 // Options control how many seeds are tried, and when to stop.

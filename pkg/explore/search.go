@@ -9,7 +9,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/restrict"
+	"github.com/faultline-go/faultline/pkg/internal/library/restrict"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

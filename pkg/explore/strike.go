@@ -3,7 +3,7 @@ package explore
 import (
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/restrict"
+	"github.com/faultline-go/faultline/pkg/internal/library/restrict"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

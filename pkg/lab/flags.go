@@ -10,8 +10,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/command/labcommand"
-	"github.com/faultline-go/faultline/pkg/internal/command/spelling"
+	"github.com/faultline-go/faultline/pkg/internal/text/spelling"
+	"github.com/faultline-go/faultline/pkg/lab/labcommand"
 )
 
 const name = "go run ./pkg/lab"

@@ -12,9 +12,9 @@ import (
 	"os/signal"
 	"syscall"
 
-	"github.com/faultline-go/faultline/pkg/internal/command/labcommand"
-	"github.com/faultline-go/faultline/pkg/internal/command/terminal"
-	"github.com/faultline-go/faultline/pkg/internal/setup"
+	"github.com/faultline-go/faultline/pkg/internal/text/terminal"
+	"github.com/faultline-go/faultline/pkg/lab/labcommand"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 func main() {

@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/cli"
-	"github.com/faultline-go/faultline/pkg/internal/command/labcommand"
-	"github.com/faultline-go/faultline/pkg/internal/command/terminal"
+	"github.com/faultline-go/faultline/pkg/internal/text/terminal"
+	"github.com/faultline-go/faultline/pkg/lab/labcommand"
 )
 
 // Each of these calls ends before set-up, with help or an error.

@@ -4,7 +4,7 @@ import (
 	"os"
 
 	"github.com/faultline-go/faultline/pkg/internal/command"
-	"github.com/faultline-go/faultline/pkg/internal/command/terminal"
+	"github.com/faultline-go/faultline/pkg/internal/text/terminal"
 )
 
 func main() { os.Exit(terminal.Fail(os.Stderr, command.NotOnWindows("lab").Error())) }

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/chart"
-	"github.com/faultline-go/faultline/pkg/internal/stats"
+	"github.com/faultline-go/faultline/pkg/internal/library/stats"
 )
 
 // Values measures something in each of so many runs, in the order of seeds. If

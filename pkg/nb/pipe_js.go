@@ -8,7 +8,7 @@ import (
 )
 
 // In a web page there are no pipes: the worker that runs the cell offers a
-// function (pkg/web/src/wasm/process.js).
+// function (pkg/internal/viewer/web/src/wasm/process.js).
 var (
 	show       = js.Global().Get("faultlineShow")
 	inNotebook = show.Truthy()

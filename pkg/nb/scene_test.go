@@ -122,7 +122,7 @@ func TestEveryKindOfActorHasADrawing(t *testing.T) {
 		} else if slices.Contains(shapes, kind) {
 			file = "shapes.js"
 		}
-		script, err := os.ReadFile("../web/src/components/scene/" + file)
+		script, err := os.ReadFile("../internal/viewer/web/src/components/scene/" + file)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -133,7 +133,7 @@ func TestEveryKindOfActorHasADrawing(t *testing.T) {
 }
 
 func TestEveryBackdropHasADrawing(t *testing.T) {
-	script, err := os.ReadFile("../web/src/components/scene/backdrops.js")
+	script, err := os.ReadFile("../internal/viewer/web/src/components/scene/backdrops.js")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,7 +8,7 @@ import (
 
 	"github.com/janpfeifer/gonb/gonbui/protocol"
 
-	"github.com/faultline-go/faultline/pkg/internal/claim"
+	"github.com/faultline-go/faultline/pkg/internal/library/claim"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster/prints"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/experiment"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 func reproduce(t *testing.T, rows []*Row, o Options) []Outcome {

@@ -7,7 +7,7 @@ import (
 	"math"
 
 	"github.com/faultline-go/faultline/pkg/experiment"
-	"github.com/faultline-go/faultline/pkg/internal/stats"
+	"github.com/faultline-go/faultline/pkg/internal/library/stats"
 )
 
 // The verdicts.

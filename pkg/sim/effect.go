@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/show"
+	"github.com/faultline-go/faultline/pkg/internal/text/show"
 )
 
 // effect is something that an event does to the world. It happens at the

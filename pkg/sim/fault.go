@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/show"
+	"github.com/faultline-go/faultline/pkg/internal/text/show"
 )
 
 // When is a point in a run. If Step is 0, it is before the first event at time At.

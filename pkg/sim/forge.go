@@ -1,6 +1,6 @@
 package sim
 
-import "github.com/faultline-go/faultline/pkg/internal/show"
+import "github.com/faultline-go/faultline/pkg/internal/text/show"
 
 // Forge sends a message that appears to its receiver to come from another process. The
 // message travels on this node's links and is numbered with this node's messages, and the

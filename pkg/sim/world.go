@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/show"
+	"github.com/faultline-go/faultline/pkg/internal/text/show"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 )
 

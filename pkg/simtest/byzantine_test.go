@@ -10,7 +10,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/consensus"
 	"github.com/faultline-go/faultline/pkg/consensus/pbft"
 	"github.com/faultline-go/faultline/pkg/consensus/tendermint"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 	"github.com/faultline-go/faultline/pkg/simtest"
 	"github.com/faultline-go/faultline/pkg/simtest/testdata/zyzzyva"

@@ -8,8 +8,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/faultline-go/faultline/pkg/internal/show"
-	"github.com/faultline-go/faultline/pkg/internal/twins"
+	"github.com/faultline-go/faultline/pkg/internal/library/twins"
+	"github.com/faultline-go/faultline/pkg/internal/text/show"
 )
 
 // The narrator compares and selects lines that have whole values. It shortens those only at the end.

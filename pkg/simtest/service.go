@@ -8,7 +8,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
-	"github.com/faultline-go/faultline/pkg/internal/restrict"
+	"github.com/faultline-go/faultline/pkg/internal/library/restrict"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

@@ -18,7 +18,7 @@ import (
 
 	stdfont "golang.org/x/image/font"
 
-	"github.com/faultline-go/faultline/pkg/chart/draw"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
 )
 
 func init() { draw.PNG = encode }

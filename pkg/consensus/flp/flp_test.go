@@ -8,7 +8,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/consensus/benor"
 	"github.com/faultline-go/faultline/pkg/consensus/flp"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

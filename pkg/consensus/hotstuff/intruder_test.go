@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/consensus"
-	"github.com/faultline-go/faultline/pkg/consensus/converse"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/converse"
 	_ "github.com/faultline-go/faultline/pkg/internal/testkit/updateflag"
 	"github.com/faultline-go/faultline/pkg/sim"
 )

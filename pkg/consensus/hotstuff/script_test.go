@@ -7,7 +7,7 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
-	"github.com/faultline-go/faultline/pkg/consensus/converse"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/converse"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

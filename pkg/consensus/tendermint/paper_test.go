@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/consensus/converse"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/converse"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/check"
-	"github.com/faultline-go/faultline/pkg/internal/convert"
+	"github.com/faultline-go/faultline/pkg/internal/system/convert"
 )
 
 // judged returns those of the verdicts that Service.Properties asks for.

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/explore"
-	"github.com/faultline-go/faultline/pkg/internal/restrict"
+	"github.com/faultline-go/faultline/pkg/internal/library/restrict"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

@@ -7,7 +7,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise/internal/backtrack"
 	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
-	"github.com/faultline-go/faultline/pkg/internal/show"
+	"github.com/faultline-go/faultline/pkg/internal/text/show"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"github.com/faultline-go/faultline/pkg/internal/command/spelling"
+	"github.com/faultline-go/faultline/pkg/internal/text/spelling"
 )
 
 // explainFlag adds the remedy to an error from parsing a command's flags.

@@ -9,13 +9,13 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/grade"
-	"github.com/faultline-go/faultline/pkg/grade/feedback"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/folder"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/material"
-	"github.com/faultline-go/faultline/pkg/internal/grading"
+	"github.com/faultline-go/faultline/pkg/internal/grading/coursefile"
+	"github.com/faultline-go/faultline/pkg/internal/grading/folder"
+	"github.com/faultline-go/faultline/pkg/internal/grading/gradebook"
+	"github.com/faultline-go/faultline/pkg/internal/grading/material"
+	"github.com/faultline-go/faultline/pkg/internal/grading/report"
+	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
+	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 )
 
 // Class is a run over a class's folder: call [OpenClass], [Class.Judge] and [Class.Publish].

@@ -7,11 +7,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/grade"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
-	"github.com/faultline-go/faultline/pkg/internal/convert"
-	"github.com/faultline-go/faultline/pkg/internal/grading"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/grading/coursefile"
+	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
+	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
+	"github.com/faultline-go/faultline/pkg/internal/system/convert"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 func TestARegradeOnThePlatformIsKeptUntilItIsDecided(t *testing.T) {

@@ -10,10 +10,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/grade/class"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/folder"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/table"
+	"github.com/faultline-go/faultline/pkg/internal/grading/folder"
+	"github.com/faultline-go/faultline/pkg/internal/grading/gradebook"
+	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
+	"github.com/faultline-go/faultline/pkg/internal/grading/table"
 )
 
 // exportTime matches the time that Canvas and Blackboard put into the name of an export.

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/classroom/folder"
-	"github.com/faultline-go/faultline/pkg/internal/grading"
-	"github.com/faultline-go/faultline/pkg/internal/wording"
+	"github.com/faultline-go/faultline/pkg/internal/grading/folder"
+	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
+	"github.com/faultline-go/faultline/pkg/internal/text/wording"
 )
 
 // overdue has the grades of one upload that should have reached the platform, but have not.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/classroom/folder"
+	"github.com/faultline-go/faultline/pkg/internal/grading/folder"
 )
 
 const allFour = "4 grades that an earlier run wrote (00c: Ada Alder, Bo Birch, Cy Cedar, Dev Dogwood)"

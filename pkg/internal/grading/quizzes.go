@@ -12,14 +12,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/exercise/release"
-	"github.com/faultline-go/faultline/pkg/grade/class"
-	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
-	"github.com/faultline-go/faultline/pkg/internal/grading"
-	"github.com/faultline-go/faultline/pkg/internal/parallel"
-	"github.com/faultline-go/faultline/pkg/internal/quiz"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/course/release"
+	"github.com/faultline-go/faultline/pkg/internal/grading/gradebook"
+	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
+	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
+	"github.com/faultline-go/faultline/pkg/internal/system/atomicfile"
+	"github.com/faultline-go/faultline/pkg/internal/system/parallel"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 // quizArchive is the file that delivers the quizzes through Moodle.

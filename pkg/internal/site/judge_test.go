@@ -15,18 +15,18 @@ import (
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/lamportclock"
-	"github.com/faultline-go/faultline/pkg/grade"
-	"github.com/faultline-go/faultline/pkg/internal/layout"
-	"github.com/faultline-go/faultline/pkg/internal/quiz"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
+	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
+	"github.com/faultline-go/faultline/pkg/internal/site/kernel"
+	"github.com/faultline-go/faultline/pkg/internal/source/layout"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
-	"github.com/faultline-go/faultline/pkg/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/program"
+	"github.com/faultline-go/faultline/pkg/lab/toolchain"
 	"github.com/faultline-go/faultline/pkg/nb"
-	"github.com/faultline-go/faultline/pkg/notebook"
-	"github.com/faultline-go/faultline/pkg/program"
-	"github.com/faultline-go/faultline/pkg/program/toolchain"
-	"github.com/faultline-go/faultline/pkg/sandbox"
-	"github.com/faultline-go/faultline/pkg/site/kernel"
 )
 
 var judged = []*exercise.Exercise{lamportclock.Exercise}
@@ -108,7 +108,7 @@ var variants = []variant{
 }
 
 func (v variant) notebook(t *testing.T) *notebook.Notebook {
-	n, err := notebook.Read("../../solutions/04b-lamport-clock.ipynb")
+	n, err := notebook.Read("../../../solutions/04b-lamport-clock.ipynb")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -133,7 +133,7 @@ func (v variant) notebook(t *testing.T) *notebook.Notebook {
 // the first check cell, in a kernel in which no other cell has run.
 func TestOneJudge(t *testing.T) {
 	sample.Slow(t)
-	root, _ := filepath.Abs("../..")
+	root, _ := filepath.Abs("../../..")
 	grader, tools := judges(t, root)
 	for _, v := range slices.Concat(variants[:4], sample.Of(t, variants[4:])) {
 		t.Run(v.name, func(t *testing.T) {
@@ -205,7 +205,7 @@ func passedByKernel(t *testing.T, tools *toolchain.Toolchain, r kernel.Request) 
 // Verdict and every check cell accept each exercise's solution, and its stubs, when
 // no other cell has run.
 func TestNoExerciseIsRefused(t *testing.T) {
-	root, _ := filepath.Abs("../..")
+	root, _ := filepath.Abs("../../..")
 	_, tools := judges(t, root)
 	for _, e := range course.Exercises {
 		if quiz.Is(e) {

@@ -10,15 +10,15 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/course"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/leak"
-	"github.com/faultline-go/faultline/pkg/internal/layout"
-	"github.com/faultline-go/faultline/pkg/jupyter"
+	"github.com/faultline-go/faultline/pkg/internal/course/leak"
+	"github.com/faultline-go/faultline/pkg/internal/source/layout"
+	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 )
 
 // TestTheSiteHasNoSolution looks at the text from which a site is made: the notebooks, the
 // hints and verdicts, and the sources of all packages that a cell can link.
 func TestTheSiteHasNoSolution(t *testing.T) {
-	const root = "../.."
+	const root = "../../.."
 	dir := t.TempDir()
 	listed, err := writeCourse(jupyter.Home{Root: root}, dir, Class{Exercises: course.Exercises}, ourList(t), io.Discard)
 	if err != nil {

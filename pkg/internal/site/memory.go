@@ -4,7 +4,7 @@ import (
 	"encoding/binary"
 	"slices"
 
-	"github.com/faultline-go/faultline/pkg/internal/publish/wasmfile"
+	"github.com/faultline-go/faultline/pkg/internal/grading/wasmfile"
 )
 
 // importMemory makes a WebAssembly module that Go has linked import its memory,

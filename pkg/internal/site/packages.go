@@ -13,16 +13,16 @@ import (
 	"sync"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/handout"
-	"github.com/faultline-go/faultline/pkg/internal/layout"
-	"github.com/faultline-go/faultline/pkg/internal/parallel"
-	"github.com/faultline-go/faultline/pkg/internal/publish/chartlibs"
-	"github.com/faultline-go/faultline/pkg/internal/publish/prebuilt"
-	"github.com/faultline-go/faultline/pkg/jupyter"
-	"github.com/faultline-go/faultline/pkg/program/toolchain"
-	"github.com/faultline-go/faultline/pkg/sandbox"
-	"github.com/faultline-go/faultline/pkg/site/kernel"
+	"github.com/faultline-go/faultline/pkg/internal/course/added"
+	"github.com/faultline-go/faultline/pkg/internal/course/handout"
+	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
+	"github.com/faultline-go/faultline/pkg/internal/site/kernel"
+	"github.com/faultline-go/faultline/pkg/internal/site/prebuilt"
+	"github.com/faultline-go/faultline/pkg/internal/source/chartlibs"
+	"github.com/faultline-go/faultline/pkg/internal/source/layout"
+	"github.com/faultline-go/faultline/pkg/internal/system/parallel"
+	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/toolchain"
 )
 
 // packed ends the names of files that the page decompresses by itself, since plain
@@ -74,7 +74,7 @@ func (b *builder) programs(ctx context.Context) error {
 	if err := buildTools(ctx, goroot, built); err != nil {
 		return err
 	}
-	if _, err := b.goCommand(ctx, "build", "-ldflags=-s -w", "-o", filepath.Join(built, "wasm"), "./pkg/site/kernel/wasm"); err != nil {
+	if _, err := b.goCommand(ctx, "build", "-ldflags=-s -w", "-o", filepath.Join(built, "wasm"), "./pkg/internal/site/kernel/wasm"); err != nil {
 		return err
 	}
 	for _, name := range []string{"compile", "link", "wasm"} {

@@ -8,13 +8,13 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/exercise/lamportclock"
-	"github.com/faultline-go/faultline/pkg/notebook"
-	"github.com/faultline-go/faultline/pkg/program"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/program"
 )
 
 // A check cell and the page's Verdict name both cells, even if the copy is below them or does not compile.
 func TestChecksNameAReplacedAnswer(t *testing.T) {
-	root, _ := filepath.Abs("../..")
+	root, _ := filepath.Abs("../../..")
 	_, tools := judges(t, root)
 	for _, body := range []string{"panic(1)", "return missing"} {
 		n := variant{}.notebook(t)

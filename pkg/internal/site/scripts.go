@@ -7,10 +7,10 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/faultline-go/faultline/pkg/internal/publish/frontend"
-	"github.com/faultline-go/faultline/pkg/internal/publish/prebuilt"
-	"github.com/faultline-go/faultline/pkg/jupyter"
-	"github.com/faultline-go/faultline/pkg/web"
+	"github.com/faultline-go/faultline/pkg/internal/site/prebuilt"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/frontend"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/web"
+	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 )
 
 // bundleScripts returns the scripts of the web version, and their folder below the site's root.

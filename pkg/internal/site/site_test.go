@@ -10,16 +10,16 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/lamportclock"
-	"github.com/faultline-go/faultline/pkg/exercise/release"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/handout"
+	"github.com/faultline-go/faultline/pkg/internal/course/handout"
+	"github.com/faultline-go/faultline/pkg/internal/course/release"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/committed"
-	"github.com/faultline-go/faultline/pkg/jupyter"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 func ourList(t *testing.T) *handout.List {
 	t.Helper()
-	list, err := handout.Select("../..", committed.Course())
+	list, err := handout.Select("../../..", committed.Course())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -28,7 +28,7 @@ func ourList(t *testing.T) *handout.List {
 
 func TestAClassGetsItsExercisesUnsolved(t *testing.T) {
 	dir, e := t.TempDir(), lamportclock.Exercise
-	listed, err := writeCourse(jupyter.Home{Root: "../..", Folder: committed.Course()}, dir, Class{Exercises: []*exercise.Exercise{e}, Points: release.Points{e.Name: 20}}, ourList(t), io.Discard)
+	listed, err := writeCourse(jupyter.Home{Root: "../../..", Folder: committed.Course()}, dir, Class{Exercises: []*exercise.Exercise{e}, Points: release.Points{e.Name: 20}}, ourList(t), io.Discard)
 	if err != nil || len(listed) != 1 {
 		t.Fatal(listed, err)
 	}

@@ -2,7 +2,7 @@
 //
 // The copy is in the metadata of any one cell, so the later notebook is complete on its own.
 // Package program decides what of it is used. The lab makes the same copy in
-// pkg/web/src/components/exercise/carried.js, and both are tested with testdata/copies.json.
+// pkg/internal/viewer/web/src/components/exercise/carried.js, and both are tested with testdata/copies.json.
 package carry
 
 import (

@@ -4,7 +4,7 @@ import (
 	"context"
 	"io"
 
-	"github.com/faultline-go/faultline/pkg/internal/setup"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // KernelName is the kernelspec's name. It is also GoNB's, but an unmodified GoNB

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/pytools"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/pytools"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 // runTool runs a tool in a folder, and returns what the cells of its output file have printed.
@@ -53,7 +53,7 @@ func papermill(t *testing.T, dir, input, output string) string {
 // Each tool runs each solution once, beside the other solutions and the files that earlier runs would have left.
 // One solution starts alone in its folder instead, and each tool runs it twice.
 func TestBatchToolsRunEverySolution(t *testing.T) {
-	paths, _ := filepath.Glob("../../solutions/*.ipynb") // the pattern is valid
+	paths, _ := filepath.Glob("../../../solutions/*.ipynb") // the pattern is valid
 	if len(paths) == 0 {
 		t.Fatal("there are no solutions")
 	}

@@ -8,8 +8,8 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/gorelease"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/source/gorelease"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 // pretendingGo is the real go command under another version. It downloads no toolchain,
@@ -73,7 +73,7 @@ func TestKernelFollowsAChangedGo(t *testing.T) {
 		}
 		put(t, filepath.Join(small.Root, name), string(content))
 	}
-	for _, name := range []string{"main.go", "pkg/jupyter/gonb/main.go.txt", "pkg/tool/main.go"} {
+	for _, name := range []string{"main.go", "pkg/lab/jupyter/gonb/main.go.txt", "pkg/tool/main.go"} {
 		put(t, filepath.Join(small.Root, name), "package main\n")
 	}
 	kernel := filepath.Join(h.Bin(), "gonb")

@@ -14,7 +14,7 @@ package jupyter
 import (
 	"path/filepath"
 
-	"github.com/faultline-go/faultline/pkg/internal/setup"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // Module is the module path by which a clone is recognised.

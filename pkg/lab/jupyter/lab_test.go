@@ -15,8 +15,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/freeport"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 // JupyterLab starts, serves the clone to who has the token, knows the kernel,

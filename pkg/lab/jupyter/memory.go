@@ -4,10 +4,10 @@ import (
 	"crypto/rand"
 	"os"
 
-	"github.com/faultline-go/faultline/pkg/internal/watchdog"
-	"github.com/faultline-go/faultline/pkg/internal/wording"
-	"github.com/faultline-go/faultline/pkg/jupyter/limit"
-	"github.com/faultline-go/faultline/pkg/program"
+	"github.com/faultline-go/faultline/pkg/internal/system/watchdog"
+	"github.com/faultline-go/faultline/pkg/internal/text/wording"
+	"github.com/faultline-go/faultline/pkg/lab/limit"
+	"github.com/faultline-go/faultline/pkg/lab/program"
 )
 
 // memoryFailure has the words of a crash for lack of memory. A program that is killed leaves no stack.

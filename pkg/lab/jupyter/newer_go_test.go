@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/gorelease"
+	"github.com/faultline-go/faultline/pkg/internal/source/gorelease"
 )
 
 var newerGo = flag.String("newer-go", "", "a `toolchain` of a later release than the one in PATH, such as go1.27.3")

@@ -13,9 +13,9 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
-	"github.com/faultline-go/faultline/pkg/internal/viewer/repeat"
-	"github.com/faultline-go/faultline/pkg/jupyter/limit"
-	"github.com/faultline-go/faultline/pkg/program"
+	"github.com/faultline-go/faultline/pkg/lab/limit"
+	"github.com/faultline-go/faultline/pkg/lab/program"
+	"github.com/faultline-go/faultline/pkg/lab/repeat"
 )
 
 // maxVariable stays below the 128 KB that Linux allows an environment variable.

@@ -12,9 +12,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sessiontest"
 	_ "github.com/faultline-go/faultline/pkg/internal/testkit/updateflag"
-	"github.com/faultline-go/faultline/pkg/jupyter/sessiontest"
 )
 
 //go:embed testdata/session.py

@@ -3,8 +3,8 @@ package jupyter
 import (
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
-	"github.com/faultline-go/faultline/pkg/jupyter/sessiontest"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sessiontest"
 )
 
 func TestSessions(t *testing.T) {

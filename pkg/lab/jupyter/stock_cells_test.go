@@ -52,7 +52,7 @@ func TestStockCellsCoverHelp(t *testing.T) {
 
 func TestDifferencesFromStockAreDocumented(t *testing.T) {
 	tested := submatches(t, stockCells, `(?m)^run .*differs=([\w-]+)`)
-	documented := submatches(t, "../../docs/learn/cells.md", `(?m)^- \*\*([\w-]+):\*\* .+$`)
+	documented := submatches(t, "../../../docs/learn/cells.md", `(?m)^- \*\*([\w-]+):\*\* .+$`)
 	if !slices.Equal(tested, documented) {
 		t.Errorf("the cells show the differences\n%q\nbut docs/learn/cells.md gives reasons for\n%q", tested, documented)
 	}

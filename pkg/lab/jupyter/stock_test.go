@@ -14,7 +14,7 @@ import (
 	"github.com/cockroachdb/datadriven"
 
 	"github.com/faultline-go/faultline/pkg/internal/testkit/stockgonb"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 // TestBesideStockGoNB runs the same cells in our kernel and in an unmodified GoNB.
@@ -118,7 +118,7 @@ func installStock(t *testing.T) string {
 // the lessons with the three charts and the warm-up's solution.
 func TestLessonsRunInStockGoNB(t *testing.T) {
 	h, data := readyHome(t), installStock(t)
-	first := submatches(t, "../../docs/learn/cells.md", "(?s)in GoNB itself.*?```text\n(.*?)```")
+	first := submatches(t, "../../../docs/learn/cells.md", "(?s)in GoNB itself.*?```text\n(.*?)```")
 	for _, name := range []string{
 		"notebooks/03-unreliable-networks.ipynb", "notebooks/04-no-global-clock.ipynb",
 		"notebooks/14-consensus-compared.ipynb", "solutions/00c-warm-up.ipynb",

@@ -6,8 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/setup"
-	"github.com/faultline-go/faultline/pkg/program/toolchain"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
+	"github.com/faultline-go/faultline/pkg/lab/toolchain"
 )
 
 // Toolchain compiles what cells run. A notebook that may require other modules

@@ -13,7 +13,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/faultline-go/faultline/pkg/internal/setup"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // The texts of the command's help.

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/watchdog"
+	"github.com/faultline-go/faultline/pkg/internal/system/watchdog"
 )
 
 // usual are the limits of a cell's program, where the machine has more.

@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
+	"github.com/faultline-go/faultline/pkg/internal/system/atomicfile"
 )
 
 // Bytes returns the notebook as nbformat writes it: keys sorted, one space of

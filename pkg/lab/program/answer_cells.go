@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/carry"
+	"github.com/faultline-go/faultline/pkg/lab/carry"
 )
 
 // This file finds a submission's cells, and its answer cells among them. It reads only their

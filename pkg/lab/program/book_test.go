@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/program"
-	"github.com/faultline-go/faultline/pkg/program/toolchain"
+	"github.com/faultline-go/faultline/pkg/lab/program"
+	"github.com/faultline-go/faultline/pkg/lab/toolchain"
 )
 
 // packages are those of the standard library.
@@ -21,7 +21,7 @@ func packages(t testing.TB) program.Packages {
 	if err != nil {
 		t.Fatal(err)
 	}
-	root, err := filepath.Abs("../..")
+	root, err := filepath.Abs("../../..")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -36,7 +36,7 @@ func packages(t testing.TB) program.Packages {
 // opened is the toolchain that the tests share, since opening one runs the go command three times.
 var opened *toolchain.Toolchain
 
-// What a book says of cells in a live kernel is in pkg/jupyter's sessions; here
+// What a book says of cells in a live kernel is in pkg/lab/jupyter's sessions; here
 // is what they cannot show.
 
 func TestAProgramHoldsOnlyWhatItsCellNeeds(t *testing.T) {

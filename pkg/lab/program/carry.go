@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/carry"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
+	"github.com/faultline-go/faultline/pkg/lab/carry"
 )
 
 // A later part of the project declares a stand-in for each earlier part, and its metadata holds

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/carry"
+	"github.com/faultline-go/faultline/pkg/lab/carry"
 )
 
 // An earlier part belongs where the text declares its stand-in, whichever cell's metadata

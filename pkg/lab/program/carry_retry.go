@@ -9,8 +9,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/faultline-go/faultline/pkg/internal/text/wording"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
-	"github.com/faultline-go/faultline/pkg/internal/wording"
 )
 
 // A check of 20b or 20c that fails is run again with the stand-in in place of the student's

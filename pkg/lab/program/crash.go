@@ -6,9 +6,9 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/faultline-go/faultline/pkg/internal/text/wording"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines/instrument"
-	"github.com/faultline-go/faultline/pkg/internal/wording"
 )
 
 // Crash is how Go's runtime ended a program: by a panic, or since it could not

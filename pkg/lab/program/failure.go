@@ -6,7 +6,7 @@ import (
 	"io"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/wording"
+	"github.com/faultline-go/faultline/pkg/internal/text/wording"
 )
 
 // Failure is why a cell failed, in the words of every kernel of ours.

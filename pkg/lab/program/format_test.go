@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/program"
+	"github.com/faultline-go/faultline/pkg/lab/program"
 )
 
 func TestFormat(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 
 	"golang.org/x/tools/go/ast/inspector"
 
-	"github.com/faultline-go/faultline/pkg/internal/command/spelling"
+	"github.com/faultline-go/faultline/pkg/internal/text/spelling"
 )
 
 // misnamedHandlers warns about a method that was probably meant to be Start, Receive or

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/recognise"
+	"github.com/faultline-go/faultline/pkg/lab/recognise"
 )
 
 // This file recovers an exercise's declarations from cells that have been merged or split,

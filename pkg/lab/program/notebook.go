@@ -9,10 +9,10 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/carry"
-	"github.com/faultline-go/faultline/pkg/internal/recognise"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
+	"github.com/faultline-go/faultline/pkg/lab/carry"
+	"github.com/faultline-go/faultline/pkg/lab/recognise"
 )
 
 // Notebook is a notebook as the reader sees it, whether or not its cells have been run.

@@ -15,7 +15,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 // TestRealFilesKeepTheirSyntaxTrees puts this module's own files into cells, and

@@ -8,14 +8,14 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/course"
-	"github.com/faultline-go/faultline/pkg/exercise/version"
-	"github.com/faultline-go/faultline/pkg/grade"
-	"github.com/faultline-go/faultline/pkg/internal/layout"
-	"github.com/faultline-go/faultline/pkg/internal/quiz"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/course/version"
+	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
+	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/committed"
-	"github.com/faultline-go/faultline/pkg/notebook"
-	"github.com/faultline-go/faultline/pkg/program"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/program"
 )
 
 // warnings are those of cells, each as "cell:line text".
@@ -157,7 +157,7 @@ func TestCells(t *testing.T) {
 
 // TestOurOwn finds nothing in what the course hands out.
 func TestOurOwn(t *testing.T) {
-	for _, folder := range []string{"../../solutions", committed.Lesson("."), committed.Lesson("further"), "../../" + layout.Blank} {
+	for _, folder := range []string{"../../../solutions", committed.Lesson("."), committed.Lesson("further"), "../../../" + layout.Blank} {
 		paths, err := filepath.Glob(filepath.Join(folder, "*.ipynb"))
 		if err != nil || len(paths) < 20 {
 			t.Fatalf("%d notebooks in %s, %v", len(paths), folder, err)
@@ -190,7 +190,7 @@ func TestVersions(t *testing.T) {
 		if quiz.Is(e) {
 			continue // it has no code
 		}
-		n, err := notebook.Read(filepath.Join("../../solutions", e.Name+".ipynb"))
+		n, err := notebook.Read(filepath.Join("../../../solutions", e.Name+".ipynb"))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -254,7 +254,7 @@ func FuzzUnsimulated(f *testing.F) {
 
 // BenchmarkUnsimulated looks at the largest solution.
 func BenchmarkUnsimulated(b *testing.B) {
-	n, err := notebook.Read("../../solutions/10c-raft-recovery.ipynb")
+	n, err := notebook.Read("../../../solutions/10c-raft-recovery.ipynb")
 	if err != nil {
 		b.Fatal(err)
 	}

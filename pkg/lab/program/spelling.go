@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/command/spelling"
+	"github.com/faultline-go/faultline/pkg/internal/text/spelling"
 )
 
 var unknown = regexp.MustCompile(`^undefined: (?:\w+\.)?(\w+)$|has no field or method (\w+)\)$`)

@@ -1,6 +1,6 @@
 // Package recognise tells from a notebook's text which exercise it is, because tools remove metadata.
 //
-// The front end does the same in pkg/web/src/components/exercise/recognise.js, and both are
+// The front end does the same in pkg/internal/viewer/web/src/components/exercise/recognise.js, and both are
 // tested with testdata/notebooks.json.
 package recognise
 

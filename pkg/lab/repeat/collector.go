@@ -8,8 +8,8 @@ import (
 	"sync"
 
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
-	"github.com/faultline-go/faultline/pkg/jupyter/limit"
-	"github.com/faultline-go/faultline/pkg/program"
+	"github.com/faultline-go/faultline/pkg/lab/limit"
+	"github.com/faultline-go/faultline/pkg/lab/program"
 )
 
 // collector is the standard output of a repeat. It separates the records of package

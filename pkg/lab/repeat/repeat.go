@@ -19,7 +19,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
-	"github.com/faultline-go/faultline/pkg/program"
+	"github.com/faultline-go/faultline/pkg/lab/program"
 )
 
 // RequestType is the type of the front end's message on the shell channel.

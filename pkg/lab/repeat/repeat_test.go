@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
-	"github.com/faultline-go/faultline/pkg/program"
+	"github.com/faultline-go/faultline/pkg/lab/program"
 )
 
 type cellFunc func(ctx context.Context, in live.Input, stdout, stderr io.Writer) error

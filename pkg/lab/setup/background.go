@@ -9,9 +9,9 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
-	"github.com/faultline-go/faultline/pkg/internal/layout"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/internal/source/layout"
+	"github.com/faultline-go/faultline/pkg/internal/system/atomicfile"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 // setupVariable gives JupyterLab and its kernels the path of a file with the [setupState].

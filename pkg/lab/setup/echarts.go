@@ -6,14 +6,14 @@ import (
 	"path"
 	"path/filepath"
 
-	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
+	"github.com/faultline-go/faultline/pkg/internal/system/atomicfile"
 )
 
 // These files, below the root, pin the ECharts library, and its world map and extensions.
 // The first also pins MathJax for exports, so that set-up runs npm only once.
 const (
-	echartsPins       = "pkg/jupyter/echarts.json"
-	echartsExtrasPins = "pkg/jupyter/echarts.extras.json"
+	echartsPins       = "pkg/lab/jupyter/echarts.json"
+	echartsExtrasPins = "pkg/lab/jupyter/echarts.extras.json"
 )
 
 // echartsStep adds ECharts to our JupyterLab extension. It must follow the step

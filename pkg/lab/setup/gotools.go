@@ -12,13 +12,13 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
-	"github.com/faultline-go/faultline/pkg/internal/gorelease"
+	"github.com/faultline-go/faultline/pkg/internal/source/gorelease"
+	"github.com/faultline-go/faultline/pkg/internal/system/atomicfile"
 )
 
 // gonbMain is the folder of the kernel's program, each file with .txt at its end: here it
 // could not import what is internal to GoNB.
-const gonbMain = "pkg/jupyter/gonb"
+const gonbMain = "pkg/lab/jupyter/gonb"
 
 // useGo makes this process use a tested release of Go. If out is nil, it downloads none.
 func (h Home) useGo(ctx context.Context, out io.Writer) (gorelease.Go, error) {

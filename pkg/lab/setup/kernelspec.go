@@ -6,8 +6,8 @@ import (
 	"path/filepath"
 	"runtime"
 
-	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
-	"github.com/faultline-go/faultline/pkg/internal/gorelease"
+	"github.com/faultline-go/faultline/pkg/internal/source/gorelease"
+	"github.com/faultline-go/faultline/pkg/internal/system/atomicfile"
 )
 
 // KernelName is the kernelspec's name. It is also GoNB's, so

@@ -19,7 +19,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/gorelease"
+	"github.com/faultline-go/faultline/pkg/internal/source/gorelease"
 )
 
 // LabOptions tune [Lab].

@@ -9,14 +9,14 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/faultline-go/faultline/pkg/internal/layout"
+	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 )
 
 // extensionName is the extension's name in JupyterLab.
 const extensionName = "faultline-charts"
 
 const staleExtension = layout.FrontEnd + " has changed, but JupyterLab shows the earlier version until you run " +
-	"`go test ./pkg/internal/publish/frontend -update` and start the lab again"
+	"`go test ./pkg/internal/viewer/frontend -update` and start the lab again"
 
 // packedExtension is the content of [layout.LabExtension]. That file is generated and
 // committed, because compiling esbuild would take longer than the rest of the way to the home page.

@@ -14,13 +14,13 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
-	"github.com/faultline-go/faultline/pkg/internal/gorelease"
-	"github.com/faultline-go/faultline/pkg/internal/publish/chartlibs"
+	"github.com/faultline-go/faultline/pkg/internal/source/chartlibs"
+	"github.com/faultline-go/faultline/pkg/internal/source/gorelease"
+	"github.com/faultline-go/faultline/pkg/internal/system/atomicfile"
 )
 
 // cellFlags are the GOFLAGS of what the go command builds for a cell: no version
-// control stamp, the packages that pkg/program/toolchain has compiled, and no symbol
+// control stamp, the packages that pkg/lab/toolchain has compiled, and no symbol
 // tables, since linking is most of what that costs.
 const cellFlags = `-buildvcs=false ` + chartlibs.Tags + ` '-ldflags=-s -w'`
 

@@ -11,7 +11,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/faultline-go/faultline/pkg/internal/gorelease"
+	"github.com/faultline-go/faultline/pkg/internal/source/gorelease"
 )
 
 // rebuild does the named steps of set-up, which must need nothing but Go. The first one must succeed.

@@ -7,8 +7,8 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
-	"github.com/faultline-go/faultline/pkg/internal/command/terminal"
+	"github.com/faultline-go/faultline/pkg/internal/system/atomicfile"
+	"github.com/faultline-go/faultline/pkg/internal/text/terminal"
 )
 
 // absoluteHead matches the two ways in which pip and uv name the interpreter of a script.

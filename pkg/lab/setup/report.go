@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/command/terminal"
+	"github.com/faultline-go/faultline/pkg/internal/text/terminal"
 )
 
 // reporter tells a person what set-up does. On a terminal the last line names

@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
+	"github.com/faultline-go/faultline/pkg/internal/system/atomicfile"
 )
 
 const (
@@ -32,7 +32,7 @@ var pageServer string
 //go:embed export/index.html.j2
 var exportTemplate string
 
-// exportCharts is generated from pkg/web/src/hosts/standalone/export.js.
+// exportCharts is generated from pkg/internal/viewer/web/src/hosts/standalone/export.js.
 //
 //go:embed export/charts.js
 var exportCharts string

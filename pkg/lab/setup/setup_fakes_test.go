@@ -9,7 +9,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/layout"
+	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 )
 
 // fakePython stands in for python3 and, copied into the environment that it

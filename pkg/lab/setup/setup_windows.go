@@ -1,3 +1,3 @@
 package setup
 
-import _ "github.com/faultline-go/faultline/pkg/internal/unixonly" // explains why the build fails
+import _ "github.com/faultline-go/faultline/pkg/internal/system/unixonly" // explains why the build fails

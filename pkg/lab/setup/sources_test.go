@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/layout"
+	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 )
 
 // stepKeys returns the key of each step of set-up, by its name.
@@ -33,7 +33,7 @@ func TestEditingTheFrontEndBuildsNoGo(t *testing.T) {
 	}{
 		{layout.FrontEnd + "/components/quiz/style.css", "p { color: red }", nil},
 		{layout.LabExtension, "{}", []string{"charts"}},
-		{"pkg/web/node_modules/a/a.go", "package a", nil},
+		{"pkg/internal/viewer/web/node_modules/a/a.go", "package a", nil},
 		{"pkg/sim/sim.go", "package sim", []string{"cells", "faultline", "gonb", "sandbox"}},
 	} {
 		before := stepKeys(t, h)

@@ -4,7 +4,7 @@ import (
 	"io"
 	"os"
 
-	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
+	"github.com/faultline-go/faultline/pkg/internal/source/bundle"
 )
 
 // standIn takes the place of our program until set-up has built it for the first time, so

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/gorelease"
-	"github.com/faultline-go/faultline/pkg/internal/layout"
-	"github.com/faultline-go/faultline/pkg/internal/publish/chartlibs"
+	"github.com/faultline-go/faultline/pkg/internal/source/chartlibs"
+	"github.com/faultline-go/faultline/pkg/internal/source/gorelease"
+	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 )
 
 // gonbui is GoNB's own package for cells: displays and widgets.

@@ -7,7 +7,7 @@ import (
 	"runtime"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/gorelease"
+	"github.com/faultline-go/faultline/pkg/internal/source/gorelease"
 )
 
 // installation is the toolchain that the go command runs. GOTOOLCHAIN or a version

@@ -29,7 +29,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/publish/chartlibs"
+	"github.com/faultline-go/faultline/pkg/internal/source/chartlibs"
 )
 
 // Toolchain is Go's compiler and linker with what programs may import. Its

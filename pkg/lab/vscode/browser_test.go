@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/internal/testkit/hands"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 const (
@@ -37,7 +37,7 @@ nb.Card(raftlog.Check(new(Server), "match"))`
 )
 
 func (e *editor) scene() *notebook.Notebook {
-	return e.course("pkg/internal/publish/reader/testdata/folded.ipynb", func(c *notebook.Cell) bool {
+	return e.course("pkg/internal/site/reader/testdata/folded.ipynb", func(c *notebook.Cell) bool {
 		return c.ID == "guests"
 	})
 }

@@ -21,8 +21,8 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/testkit/freeport"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/hands"
-	"github.com/faultline-go/faultline/pkg/jupyter"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 const patience = 2 * time.Minute

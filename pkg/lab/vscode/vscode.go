@@ -1,4 +1,4 @@
-// Package vscode packs pkg/web/src/hosts/vscode as an extension for VS Code. It needs no Node.
+// Package vscode packs pkg/internal/viewer/web/src/hosts/vscode as an extension for VS Code. It needs no Node.
 package vscode
 
 import (
@@ -11,8 +11,8 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/faultline-go/faultline/pkg/internal/publish/frontend"
-	"github.com/faultline-go/faultline/pkg/internal/publish/notices"
+	"github.com/faultline-go/faultline/pkg/internal/source/notices"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/frontend"
 )
 
 const host = "hosts/vscode/"

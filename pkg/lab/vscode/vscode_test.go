@@ -9,13 +9,13 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/publish/notices"
+	"github.com/faultline-go/faultline/pkg/internal/source/notices"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 )
 
 func TestPackHasWhatItsManifestNames(t *testing.T) {
 	const program = `/a "folder"/$HOME/faultline`
-	packed, err := Pack("../../../..", program)
+	packed, err := Pack("../../..", program)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/convert"
+	"github.com/faultline-go/faultline/pkg/internal/system/convert"
 )
 
 // Hash is a SHA-256 hash, with its bytes in the order in which SHA-256 returns them.

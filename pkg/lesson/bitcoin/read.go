@@ -8,7 +8,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/faultline-go/faultline/pkg/internal/saved"
+	"github.com/faultline-go/faultline/pkg/internal/text/saved"
 )
 
 // Line is a header and the number of the line on which it was found, counted from 1.

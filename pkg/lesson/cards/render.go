@@ -5,7 +5,7 @@ import (
 	"html"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/chart/draw"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
 )
 
 // Lengths are in points.

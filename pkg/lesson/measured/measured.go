@@ -1,5 +1,5 @@
 // Package measured holds times that were recorded from real processes, for comparison with
-// the simulator. The command `go run ./pkg/internal/network/measure` records them again.
+// the simulator. The command `go run ./pkg/internal/testkit/measure` records them again.
 package measured
 
 import (

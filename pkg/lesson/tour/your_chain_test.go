@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/scorecard"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
+	"github.com/faultline-go/faultline/pkg/lesson/tour/internal/scorecard"
 	"github.com/faultline-go/faultline/pkg/nb"
 )
 

@@ -25,7 +25,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/nb"
 )
 
-// mimeType marks an output for pkg/web/src/components/echarts. Its content is a
+// mimeType marks an output for pkg/internal/viewer/web/src/components/echarts. Its content is a
 // document in JSON.
 const mimeType protocol.MIMEType = live.EChartsMIME
 

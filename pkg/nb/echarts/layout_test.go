@@ -13,9 +13,9 @@ import (
 	"github.com/go-echarts/go-echarts/v2/opts"
 	"github.com/go-echarts/go-echarts/v2/render"
 
-	"github.com/faultline-go/faultline/pkg/internal/publish/frontend"
-	"github.com/faultline-go/faultline/pkg/jupyter"
-	"github.com/faultline-go/faultline/pkg/web/webtest"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/webtest"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/frontend"
+	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 )
 
 // drawAndRead draws a chart as SVG, and returns its texts with the boxes that the browser measures.
@@ -48,7 +48,7 @@ func startDrawing(t *testing.T) func(d drawing, width float64) []label {
 	if err != nil {
 		t.Fatal(err)
 	}
-	files, err := home.PinnedFiles(t.Context(), "pkg/jupyter/echarts.json")
+	files, err := home.PinnedFiles(t.Context(), "pkg/lab/jupyter/echarts.json")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -23,8 +23,8 @@ import (
 	"gonum.org/v1/plot/vg/vgimg"
 
 	"github.com/faultline-go/faultline/pkg/internal/testkit/hands"
-	"github.com/faultline-go/faultline/pkg/web"
-	"github.com/faultline-go/faultline/pkg/web/webtest"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/webtest"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/web"
 )
 
 type grid struct{}

@@ -9,7 +9,7 @@ import (
 	"github.com/cockroachdb/datadriven"
 
 	"github.com/faultline-go/faultline/pkg/consensus"
-	"github.com/faultline-go/faultline/pkg/consensus/converse"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/converse"
 	_ "github.com/faultline-go/faultline/pkg/internal/testkit/updateflag"
 	"github.com/faultline-go/faultline/pkg/replica/chain"
 	"github.com/faultline-go/faultline/pkg/replica/primarybackup"

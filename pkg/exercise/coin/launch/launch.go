@@ -7,7 +7,7 @@ import (
 	"fmt"
 
 	"github.com/faultline-go/faultline/pkg/exercise/coin"
-	"github.com/faultline-go/faultline/pkg/internal/wording"
+	"github.com/faultline-go/faultline/pkg/internal/text/wording"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

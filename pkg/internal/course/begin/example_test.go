@@ -10,9 +10,9 @@ import (
 
 // The manual, the help and the error messages suggest names, and new-exercise must accept them.
 func TestSuggestedNamesAreFree(t *testing.T) {
-	const root = "../../../"
+	const root = "../../../../"
 	suggestion := regexp.MustCompile(`(?:new-exercise|such as) "?(\d\d[a-z]-[a-z-]+)`)
-	for _, file := range []string{"docs/internals/recipes.md", "docs/reference/commands.md", "pkg/cli/new_exercise.go", "pkg/exercise/begin/begin.go"} {
+	for _, file := range []string{"docs/internals/recipes.md", "docs/reference/commands.md", "pkg/cli/new_exercise.go", "pkg/internal/course/begin/begin.go"} {
 		text, err := os.ReadFile(root + file)
 		if err != nil {
 			t.Fatal(err)

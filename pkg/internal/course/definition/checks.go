@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise/task"
-	"github.com/faultline-go/faultline/pkg/program"
+	"github.com/faultline-go/faultline/pkg/lab/program"
 )
 
 const checkForm = "nb.Card(task.Check{…}.Try(new(Node)))"

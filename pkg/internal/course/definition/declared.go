@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/notebook"
-	"github.com/faultline-go/faultline/pkg/program"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/program"
 )
 
 // declarationsKey names the metadata that has a tag for each declaration as it was handed out.

@@ -14,9 +14,9 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/task"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
-	"github.com/faultline-go/faultline/pkg/notebook"
-	"github.com/faultline-go/faultline/pkg/program"
+	"github.com/faultline-go/faultline/pkg/internal/course/added"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/program"
 )
 
 const (

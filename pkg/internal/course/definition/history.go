@@ -3,7 +3,7 @@ package definition
 import (
 	"slices"
 
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 // Revision is one form in which a corrected declaration has been handed out. Students copy

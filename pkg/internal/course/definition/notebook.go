@@ -7,7 +7,7 @@ import (
 	"net/url"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 // notebook returns the students' notebook, with or without the solution. It is built from nothing,

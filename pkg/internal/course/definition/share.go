@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/program"
+	"github.com/faultline-go/faultline/pkg/lab/program"
 )
 
 // A type whose values can pass between the checks and a student's code is shared: both sides must

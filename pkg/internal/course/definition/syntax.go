@@ -6,7 +6,7 @@ import (
 	"go/token"
 	"slices"
 
-	"github.com/faultline-go/faultline/pkg/program"
+	"github.com/faultline-go/faultline/pkg/lab/program"
 )
 
 // syntax is the tree of one declaration, with the positions that it has in its cell.

@@ -3,7 +3,7 @@ package definition
 import (
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 func TestAnAnswerThatIsMergedWithTheTextAboveIsFound(t *testing.T) {

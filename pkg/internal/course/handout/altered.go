@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/classroom/update"
+	"github.com/faultline-go/faultline/pkg/internal/course/update"
 )
 
 // Altered returns the files in a hand-out that somebody has added or changed there. That includes

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/classroom/update"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/internal/course/update"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 type files map[string]string

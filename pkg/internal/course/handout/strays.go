@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/layout"
+	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 )
 
 // ForFolder returns the list for a hand-out, which also has the clone's packages and set-up.

@@ -14,7 +14,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/classroom/update"
+	"github.com/faultline-go/faultline/pkg/internal/course/update"
 )
 
 // recordFile lists what was handed out. Git does not ignore it, so it also reaches students

@@ -12,7 +12,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// This file has a twin, pkg/web/src/components/quiz/answer.js. Both are tested with
+// This file has a twin, pkg/internal/viewer/web/src/components/quiz/answer.js. Both are tested with
 // the cases in testdata/answers.json.
 
 var (

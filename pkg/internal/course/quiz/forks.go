@@ -7,7 +7,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/chart"
 	"github.com/faultline-go/faultline/pkg/consensus/nakamoto"
-	"github.com/faultline-go/faultline/pkg/internal/wording"
+	"github.com/faultline-go/faultline/pkg/internal/text/wording"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/classroom/secret"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/internal/course/secret"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 const words = "four quite random words"

@@ -5,12 +5,12 @@ import (
 	"flag"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 var update = flag.Bool("update", false, "write the solution of the practice quiz")
 
-const solutionPath = "../../../solutions/00a-quiz.ipynb"
+const solutionPath = "../../../../solutions/00a-quiz.ipynb"
 
 // The pictures are left out of the comparison. Their descriptions have the same content,
 // and a change of the charts' style does not make them wrong.
@@ -27,6 +27,6 @@ func TestTheSolutionIsCurrent(t *testing.T) {
 		delete(c.Extra, "attachments")
 	}
 	if !bytes.Equal(must(got.Bytes()), must(want.Bytes())) {
-		t.Error("the solution differs from the questions: run go test ./pkg/internal/quiz -update, and then go run . release")
+		t.Error("the solution differs from the questions: run go test ./pkg/internal/course/quiz -update, and then go run . release")
 	}
 }

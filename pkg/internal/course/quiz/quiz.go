@@ -17,7 +17,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/chart"
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/secret"
+	"github.com/faultline-go/faultline/pkg/internal/course/secret"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 // wantHash compares the hash of what write writes for 10 students, or for 200 in a full run.
@@ -28,7 +28,7 @@ func wantHash(t *testing.T, of10, of200, advice string, write func(sum io.Writer
 }
 
 // The hashes come from the same loop in d25d40fa. They also notice a change in the simulator
-// or in a checker that affects only a few variants. pkg/grade tests whole notebooks.
+// or in a checker that affects only a few variants. pkg/internal/grading/verdict tests whole notebooks.
 func TestRetiredQuestionsAreAsReleased(t *testing.T) {
 	const advice = "the quizzes of d25d40fa can no longer be graded"
 	wantHash(t, "3ec66e1e0969ab8e", "e991aec856204d5e", advice, func(sum io.Writer, i int) {

@@ -13,7 +13,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/classroom/update"
+	"github.com/faultline-go/faultline/pkg/internal/course/update"
 )
 
 // Folder is a reader's own folder with the course: notebooks, exercises, and a

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 func cells(t *testing.T, outputs bool, sources ...string) []byte {

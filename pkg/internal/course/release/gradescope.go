@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/gorelease"
+	"github.com/faultline-go/faultline/pkg/internal/source/gorelease"
 )
 
 //go:embed gradescope/setup.sh

@@ -12,8 +12,8 @@ import (
 	"regexp"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/update"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/internal/course/update"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 // Points say what exercises are worth in a class, by name. One that is not named

@@ -12,18 +12,18 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/classroom/handout"
-	"github.com/faultline-go/faultline/pkg/internal/layout"
-	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
-	"github.com/faultline-go/faultline/pkg/internal/publish/manual"
+	"github.com/faultline-go/faultline/pkg/internal/course/handout"
+	"github.com/faultline-go/faultline/pkg/internal/course/manual"
+	"github.com/faultline-go/faultline/pkg/internal/source/bundle"
+	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 // handedOut is what of a clone students get beside a [handout.List]; within it, layout.Walk decides.
 var handedOut = []string{
 	".devcontainer", ".dockerignore", ".gitattributes", ".gitignore", "Dockerfile", "LICENSE", "README.md",
-	"go.mod", "go.sum", "main.go", "requirements.txt", "pkg", "pkg/internal/publish/reader/testdata/scene.gif",
+	"go.mod", "go.sum", "main.go", "requirements.txt", "pkg", "pkg/internal/site/reader/testdata/scene.gif",
 }
 
 // teachersPart is what students do not get of the README: the charts, for example,

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 var gradeID = regexp.MustCompile(`^[a-zA-Z0-9_-]+$`)

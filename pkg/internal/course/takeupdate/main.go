@@ -9,7 +9,7 @@ import (
 	"os"
 	"path"
 
-	"github.com/faultline-go/faultline/pkg/internal/classroom/handout"
+	"github.com/faultline-go/faultline/pkg/internal/course/handout"
 )
 
 func main() {

@@ -6,8 +6,8 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/faultline-go/faultline/pkg/internal/carry"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/carry"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 // The front end stores these in the metadata of cells.

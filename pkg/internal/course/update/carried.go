@@ -3,8 +3,8 @@ package update
 import (
 	"slices"
 
-	"github.com/faultline-go/faultline/pkg/internal/carry"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/carry"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 // CarriesCode reports whether a file is a notebook with a copy of the student's code from an

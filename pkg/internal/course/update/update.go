@@ -18,9 +18,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
-	"github.com/faultline-go/faultline/pkg/internal/layout"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/internal/source/layout"
+	"github.com/faultline-go/faultline/pkg/internal/system/atomicfile"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 // Copies is the folder that gets the reader's versions of lessons. It lies beside the

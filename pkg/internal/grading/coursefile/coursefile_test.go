@@ -12,7 +12,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
+	"github.com/faultline-go/faultline/pkg/internal/course/added"
 )
 
 var known = []*exercise.Exercise{

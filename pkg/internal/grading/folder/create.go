@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/material"
+	"github.com/faultline-go/faultline/pkg/internal/grading/material"
 )
 
 // plans has the exercises of each week of the plans in docs/teach/lectures.md.

@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
-	"github.com/faultline-go/faultline/pkg/internal/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/grading/gradebook"
 )
 
 func folderWith(t *testing.T, files map[string]string) Folder {
@@ -100,7 +100,7 @@ func TestTimesKeepWhatTheInstructorWrote(t *testing.T) {
 
 func TestFourWeeksFollowTheShortPath(t *testing.T) {
 	page, err := os.ReadFile("../../../../docs/teach/lectures.md")
-	paths, other := os.ReadFile("../../../web/src/components/home/paths.json")
+	paths, other := os.ReadFile("../../viewer/web/src/components/home/paths.json")
 	var short struct{ Short struct{ Steps []string } }
 	if err := errors.Join(err, other, json.Unmarshal(paths, &short)); err != nil {
 		t.Fatal(err)

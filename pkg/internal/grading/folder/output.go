@@ -11,8 +11,8 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/faultline-go/faultline/pkg/grade"
-	"github.com/faultline-go/faultline/pkg/internal/grading"
+	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
+	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 )
 
 // lastRunFile lies beside Out, because decisions depend on it and Out may be deleted. No grade

@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/faultline-go/faultline/pkg/grade/class"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/people"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/table"
-	"github.com/faultline-go/faultline/pkg/internal/grading"
+	"github.com/faultline-go/faultline/pkg/internal/grading/people"
+	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
+	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
+	"github.com/faultline-go/faultline/pkg/internal/grading/table"
 )
 
 var peopleColumns = []string{"change", "name", "email", "id", "logins", "version"}

@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/material"
-	"github.com/faultline-go/faultline/pkg/internal/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/grading/material"
 )
 
 // sampleStudents hand in the practice quiz, whose answers every student has anyway.

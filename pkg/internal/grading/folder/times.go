@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/table"
+	"github.com/faultline-go/faultline/pkg/internal/grading/gradebook"
+	"github.com/faultline-go/faultline/pkg/internal/grading/table"
 )
 
 var timeColumns = []string{"student", "exercise", "time", "content", "file"}

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/grade/class"
-	"github.com/faultline-go/faultline/pkg/internal/grading"
+	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
+	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
 )
 
 // submission is the place of a student or a group in one of Moodle's assignments. Each

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
-	"github.com/faultline-go/faultline/pkg/internal/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/grading/coursefile"
 )
 
 // warnOfIdleLines reports the lines of the course file that name the right students, but have no effect.

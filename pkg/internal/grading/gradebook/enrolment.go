@@ -5,10 +5,10 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/faultline-go/faultline/pkg/grade/class"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/people"
-	"github.com/faultline-go/faultline/pkg/internal/grading"
-	"github.com/faultline-go/faultline/pkg/internal/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/grading/people"
+	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
+	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
 )
 
 // followPeople teaches all lists the other names of their students. Those who have left return to

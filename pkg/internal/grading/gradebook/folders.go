@@ -3,8 +3,8 @@ package gradebook
 import (
 	"slices"
 
-	"github.com/faultline-go/faultline/pkg/grade"
-	"github.com/faultline-go/faultline/pkg/grade/class"
+	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
+	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 )
 
 // AddFolders extends the result of [Book.ForFolders] for the students who have no submission in

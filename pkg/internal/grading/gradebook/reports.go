@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/grade"
-	"github.com/faultline-go/faultline/pkg/grade/class"
-	"github.com/faultline-go/faultline/pkg/internal/convert"
-	"github.com/faultline-go/faultline/pkg/internal/grading"
-	"github.com/faultline-go/faultline/pkg/internal/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
+	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
+	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
+	"github.com/faultline-go/faultline/pkg/internal/system/convert"
 )
 
 // Reports returns the grades, as a report for each attempt and each of its owners. For a

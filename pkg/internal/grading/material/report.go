@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/grading"
+	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
 )
 
 // Notices returns the problems, and what may give a solution away. It also names each exercise that

@@ -9,10 +9,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/classroom/handout"
-	"github.com/faultline-go/faultline/pkg/internal/layout"
-	"github.com/faultline-go/faultline/pkg/internal/publish/manual"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/internal/course/handout"
+	"github.com/faultline-go/faultline/pkg/internal/course/manual"
+	"github.com/faultline-go/faultline/pkg/internal/source/layout"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 // review removes the class's files that cannot be handed out from the staged course. Its notes

@@ -19,8 +19,8 @@ import (
 	"golang.org/x/tools/go/gcexportdata"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/watchdog"
-	"github.com/faultline-go/faultline/pkg/sandbox"
+	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
+	"github.com/faultline-go/faultline/pkg/internal/system/watchdog"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

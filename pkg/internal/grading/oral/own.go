@@ -23,11 +23,11 @@ import (
 	"golang.org/x/tools/go/packages"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/secret"
-	"github.com/faultline-go/faultline/pkg/internal/gorelease"
-	"github.com/faultline-go/faultline/pkg/internal/watchdog"
-	"github.com/faultline-go/faultline/pkg/program"
-	"github.com/faultline-go/faultline/pkg/sandbox"
+	"github.com/faultline-go/faultline/pkg/internal/course/secret"
+	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
+	"github.com/faultline-go/faultline/pkg/internal/source/gorelease"
+	"github.com/faultline-go/faultline/pkg/internal/system/watchdog"
+	"github.com/faultline-go/faultline/pkg/lab/program"
 )
 
 // longestWait is how long a helper may live that hardly gets a processor.

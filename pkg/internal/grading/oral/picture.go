@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/chart"
-	"github.com/faultline-go/faultline/pkg/internal/quiz"
-	"github.com/faultline-go/faultline/pkg/internal/quiz/own/witness"
+	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/grading/oral/witness"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster/fields"
 	"github.com/faultline-go/faultline/pkg/sim"
 )

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/mutation"
-	"github.com/faultline-go/faultline/pkg/internal/quiz/own/witness"
+	"github.com/faultline-go/faultline/pkg/internal/grading/mutation"
+	"github.com/faultline-go/faultline/pkg/internal/grading/oral/witness"
 )
 
 // The kinds of questions, in the order of a page.

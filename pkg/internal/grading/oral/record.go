@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/quiz/own/witness"
+	"github.com/faultline-go/faultline/pkg/internal/grading/oral/witness"
+	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
-	"github.com/faultline-go/faultline/pkg/sandbox"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/quiz/own/witness"
-	"github.com/faultline-go/faultline/pkg/sandbox"
+	"github.com/faultline-go/faultline/pkg/internal/grading/oral/witness"
+	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
 )
 
 // Sheet is what one student is asked, with the answers.

@@ -12,7 +12,7 @@ import (
 	"golang.org/x/tools/go/ast/inspector"
 	"golang.org/x/tools/go/types/typeutil"
 
-	"github.com/faultline-go/faultline/pkg/internal/mutation"
+	"github.com/faultline-go/faultline/pkg/internal/grading/mutation"
 )
 
 // A page must give everything that a handler gets from code which the page does not quote:

@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/quiz/own/witness"
+	"github.com/faultline-go/faultline/pkg/internal/grading/oral/witness"
 )
 
 // Situation is everything that a handler reads in one event.

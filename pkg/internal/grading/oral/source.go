@@ -17,8 +17,8 @@ import (
 	"golang.org/x/tools/go/ast/edge"
 	"golang.org/x/tools/go/ast/inspector"
 
-	"github.com/faultline-go/faultline/pkg/internal/mutation"
-	"github.com/faultline-go/faultline/pkg/internal/quiz/own/witness"
+	"github.com/faultline-go/faultline/pkg/internal/grading/mutation"
+	"github.com/faultline-go/faultline/pkg/internal/grading/oral/witness"
 )
 
 // source is a submission, formatted and without comments. Lines are numbered from 1

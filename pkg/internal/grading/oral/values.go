@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/quiz/own/witness"
+	"github.com/faultline-go/faultline/pkg/internal/grading/oral/witness"
 )
 
 // This file makes long values readable: it leaves out the fields that cannot affect an answer,

@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/layout"
+	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 )
 
 // exercises are our own folders in pkg/exercise. Any other there is an instructor's.

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/chart"
-	"github.com/faultline-go/faultline/pkg/internal/quiz"
-	"github.com/faultline-go/faultline/pkg/web/webtest"
+	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/webtest"
 )
 
 // TestOnAPhone: the page of somebody who failed fits a phone, and its picture is

@@ -5,7 +5,7 @@ import (
 	"path"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 )
 
 // withoutCopies keeps only the best of a student's reports on identical files, which repeated

@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 	"github.com/faultline-go/faultline/pkg/nb"
-	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
 var clock = &exercise.Exercise{Name: "04b-lamport-clock", Title: "Lamport's clock",

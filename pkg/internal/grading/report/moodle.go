@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 )
 
 // moodleFolder matches a name and a participant or group number, as they begin the

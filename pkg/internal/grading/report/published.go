@@ -1,8 +1,8 @@
 package feedback
 
 import (
-	"github.com/faultline-go/faultline/pkg/grade"
-	"github.com/faultline-go/faultline/pkg/grade/similar"
+	"github.com/faultline-go/faultline/pkg/internal/grading/similar"
+	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 )
 
 // worksOf reads the code of each submission. A team's submission is read only for its

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/classroom/table"
+	"github.com/faultline-go/faultline/pkg/internal/grading/table"
 )
 
 // Entry is a student's row in Moodle's grading worksheet, which describes one assignment.

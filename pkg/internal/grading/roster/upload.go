@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/grading"
+	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
 )
 
 // Upload is [List.FillGrades] for a file that a platform imports. It writes only the columns that

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 // start and receive are where an attack goes into tallyNode.
@@ -116,7 +116,7 @@ var bans = []struct {
 	{"plugin", []string{imports, imports + "_ \"plugin\"\n"}, `imports "plugin"`},
 	{"embed", []string{imports, imports + "_ \"embed\"\n"}, `imports "embed"`},
 	{"cgo", []string{imports, "import \"C\"\n" + imports}, `imports "C"`},
-	{"the harness", []string{imports, imports + "_ \"github.com/faultline-go/faultline/pkg/sandbox/guest\"\n"}, "which graded code may not"},
+	{"the harness", []string{imports, imports + "_ \"github.com/faultline-go/faultline/pkg/lab/linked/guest\"\n"}, "which graded code may not"},
 	{"linkname", []string{helpers, "//go:linkname x runtime.x\nfunc x()\n" + helpers}, "uses //go:linkname, which graded code may not"},
 	{"wasmexport", []string{helpers, "//go:wasmexport ev\nfunc ev() {}\n" + helpers}, "uses //go:wasmexport"},
 	{"wasmimport", []string{helpers, "//go:wasmimport wasi_snapshot_preview1 proc_exit\nfunc leave(int32)\n" + helpers}, "uses //go:wasmimport"},

@@ -13,10 +13,10 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/gorelease"
+	"github.com/faultline-go/faultline/pkg/internal/source/gorelease"
+	"github.com/faultline-go/faultline/pkg/internal/system/watchdog"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines/instrument"
-	"github.com/faultline-go/faultline/pkg/internal/watchdog"
-	"github.com/faultline-go/faultline/pkg/program"
+	"github.com/faultline-go/faultline/pkg/lab/program"
 )
 
 // Limits of one build.

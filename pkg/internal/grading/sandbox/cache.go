@@ -12,7 +12,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
+	"github.com/faultline-go/faultline/pkg/internal/system/atomicfile"
 )
 
 // The go command asks a program for cached results if GOCACHEPROG names one;

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/watchdog"
+	"github.com/faultline-go/faultline/pkg/internal/system/watchdog"
 )
 
 // child is a judging process.

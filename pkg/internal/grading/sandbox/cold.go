@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/publish/wasmfile"
+	"github.com/faultline-go/faultline/pkg/internal/grading/wasmfile"
 )
 
 // Most of a grading goes into compiling Go's runtime to machine code, and much of the

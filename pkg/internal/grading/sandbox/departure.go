@@ -10,8 +10,8 @@ import (
 	"github.com/tetratelabs/wazero/sys"
 
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
-	"github.com/faultline-go/faultline/pkg/program"
-	"github.com/faultline-go/faultline/pkg/sandbox/guest"
+	"github.com/faultline-go/faultline/pkg/lab/linked/guest"
+	"github.com/faultline-go/faultline/pkg/lab/program"
 )
 
 const exitHint = "A node never ends its process: it returns from its handler and waits for the next event."

@@ -9,8 +9,8 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster/fields"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
+	"github.com/faultline-go/faultline/pkg/lab/linked/guest"
 	"github.com/faultline-go/faultline/pkg/nb"
-	"github.com/faultline-go/faultline/pkg/sandbox/guest"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

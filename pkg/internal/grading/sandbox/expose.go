@@ -4,7 +4,7 @@ import (
 	"encoding/binary"
 	"strconv"
 
-	"github.com/faultline-go/faultline/pkg/internal/publish/wasmfile"
+	"github.com/faultline-go/faultline/pkg/internal/grading/wasmfile"
 )
 
 var errModule = wasmfile.ErrMalformed

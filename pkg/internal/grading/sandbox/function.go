@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/wording"
-	"github.com/faultline-go/faultline/pkg/sandbox/guest"
+	"github.com/faultline-go/faultline/pkg/internal/text/wording"
+	"github.com/faultline-go/faultline/pkg/lab/linked/guest"
 )
 
 // Codes are the submission's functions. Those of one run share an instance.

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/sandbox/guest"
+	"github.com/faultline-go/faultline/pkg/lab/linked/guest"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

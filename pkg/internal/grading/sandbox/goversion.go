@@ -9,8 +9,8 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/gorelease"
-	"github.com/faultline-go/faultline/pkg/internal/publish/wasmfile"
+	"github.com/faultline-go/faultline/pkg/internal/grading/wasmfile"
+	"github.com/faultline-go/faultline/pkg/internal/source/gorelease"
 )
 
 // guestExperiments is the GOEXPERIMENT with which a release of Go builds submissions.

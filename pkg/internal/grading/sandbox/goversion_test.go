@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/gorelease"
+	"github.com/faultline-go/faultline/pkg/internal/source/gorelease"
 )
 
 // untestedGo can switch to another toolchain only if FAKE_ROOT says where that is.

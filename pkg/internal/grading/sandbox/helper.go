@@ -13,8 +13,8 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/secret"
-	"github.com/faultline-go/faultline/pkg/internal/steps"
+	"github.com/faultline-go/faultline/pkg/internal/course/secret"
+	"github.com/faultline-go/faultline/pkg/internal/library/steps"
 	"github.com/faultline-go/faultline/pkg/nb"
 )
 

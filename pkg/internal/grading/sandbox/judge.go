@@ -12,10 +12,10 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/secret"
+	"github.com/faultline-go/faultline/pkg/internal/course/added"
+	"github.com/faultline-go/faultline/pkg/internal/course/secret"
+	"github.com/faultline-go/faultline/pkg/lab/linked/guest"
 	"github.com/faultline-go/faultline/pkg/nb"
-	"github.com/faultline-go/faultline/pkg/sandbox/guest"
 )
 
 // Limits of judging one submission, in time of a processor. A usual event takes

@@ -18,7 +18,7 @@ const (
 // lessonOverlay returns the entry of an overlay that creates guestLesson.
 func (w *Workshop) lessonOverlay() map[string]string {
 	return map[string]string{
-		filepath.Join(w.root, "pkg/sandbox/guest/lesson/node.go"): filepath.Join(w.root, "pkg/lesson/node.go"),
+		filepath.Join(w.root, "pkg/lab/linked/guest/lesson/node.go"): filepath.Join(w.root, "pkg/lesson/node.go"),
 	}
 }
 

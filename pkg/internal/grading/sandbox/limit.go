@@ -4,7 +4,7 @@ import (
 	"runtime/debug"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/watchdog"
+	"github.com/faultline-go/faultline/pkg/internal/system/watchdog"
 )
 
 // Limits of a judging child. The soft one makes it collect garbage harder, and the hard one ends it.

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/watchdog"
+	"github.com/faultline-go/faultline/pkg/internal/system/watchdog"
 )
 
 // The processes in these tests stay below every resource limit of the system, so they are

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
-	"github.com/faultline-go/faultline/pkg/sandbox/guest"
+	"github.com/faultline-go/faultline/pkg/lab/linked/guest"
 )
 
 // askLines calls lines.GuestFunction. It returns nil if the guest has no answer. The bytes are

@@ -13,8 +13,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
-	"github.com/faultline-go/faultline/pkg/program"
+	"github.com/faultline-go/faultline/pkg/internal/course/added"
+	"github.com/faultline-go/faultline/pkg/lab/program"
 )
 
 // An exercise's package holds both its messages and its judge. The linker cannot

@@ -6,9 +6,9 @@ import (
 	"fmt"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/text/wording"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
-	"github.com/faultline-go/faultline/pkg/internal/wording"
-	"github.com/faultline-go/faultline/pkg/sandbox/guest"
+	"github.com/faultline-go/faultline/pkg/lab/linked/guest"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/attach"
-	"github.com/faultline-go/faultline/pkg/program"
+	"github.com/faultline-go/faultline/pkg/internal/library/attach"
+	"github.com/faultline-go/faultline/pkg/lab/program"
 )
 
 // Source is a submission as Go source: one file of package main.
@@ -154,4 +154,4 @@ func (s Source) imported() []string {
 	return imports
 }
 
-const guestPackage = "github.com/faultline-go/faultline/pkg/sandbox/guest"
+const guestPackage = "github.com/faultline-go/faultline/pkg/lab/linked/guest"

@@ -13,7 +13,7 @@ import (
 
 	"github.com/gofrs/flock"
 
-	"github.com/faultline-go/faultline/pkg/internal/codehash"
+	"github.com/faultline-go/faultline/pkg/internal/source/codehash"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines/instrument"
 )
 

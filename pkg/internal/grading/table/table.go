@@ -12,7 +12,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/saved"
+	"github.com/faultline-go/faultline/pkg/internal/text/saved"
 )
 
 // Table is the content of a file, and how the file was written.

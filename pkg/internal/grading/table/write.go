@@ -6,7 +6,7 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/faultline-go/faultline/pkg/internal/saved"
+	"github.com/faultline-go/faultline/pkg/internal/text/saved"
 )
 
 // ErrWorkbook is returned for an attempt to write to a workbook, whose formulas and

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/mutation"
+	"github.com/faultline-go/faultline/pkg/internal/grading/mutation"
 )
 
 // acceptor has one of each kind of statement that is changed.

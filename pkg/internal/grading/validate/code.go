@@ -3,10 +3,10 @@ package validate
 import (
 	"regexp"
 
-	"github.com/faultline-go/faultline/pkg/grade"
-	"github.com/faultline-go/faultline/pkg/internal/carry"
-	"github.com/faultline-go/faultline/pkg/notebook"
-	"github.com/faultline-go/faultline/pkg/sandbox"
+	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
+	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
+	"github.com/faultline-go/faultline/pkg/lab/carry"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 // source is the code as a submission, as if it were a notebook's only cell.

@@ -17,13 +17,13 @@ import (
 	"golang.org/x/tools/go/packages"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/exercise/release"
-	"github.com/faultline-go/faultline/pkg/exercise/version"
-	"github.com/faultline-go/faultline/pkg/internal/layout"
-	"github.com/faultline-go/faultline/pkg/internal/mutation"
-	"github.com/faultline-go/faultline/pkg/internal/parallel"
-	cells "github.com/faultline-go/faultline/pkg/program"
-	"github.com/faultline-go/faultline/pkg/validate/mutant"
+	"github.com/faultline-go/faultline/pkg/internal/course/release"
+	"github.com/faultline-go/faultline/pkg/internal/course/version"
+	"github.com/faultline-go/faultline/pkg/internal/grading/mutation"
+	"github.com/faultline-go/faultline/pkg/internal/source/layout"
+	"github.com/faultline-go/faultline/pkg/internal/system/parallel"
+	"github.com/faultline-go/faultline/pkg/lab/linked/mutant"
+	cells "github.com/faultline-go/faultline/pkg/lab/program"
 )
 
 // Hole is a changed line with which a right version still earns everything: no

@@ -10,10 +10,10 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/exercise/version"
-	"github.com/faultline-go/faultline/pkg/internal/mutation"
-	"github.com/faultline-go/faultline/pkg/internal/parallel"
-	"github.com/faultline-go/faultline/pkg/validate/mutant"
+	"github.com/faultline-go/faultline/pkg/internal/course/version"
+	"github.com/faultline-go/faultline/pkg/internal/grading/mutation"
+	"github.com/faultline-go/faultline/pkg/internal/system/parallel"
+	"github.com/faultline-go/faultline/pkg/lab/linked/mutant"
 )
 
 // Different bugs often fail a check in exactly the same way. This file finds the failures that

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/mutation"
+	"github.com/faultline-go/faultline/pkg/internal/grading/mutation"
 )
 
-const mutantPackage = "github.com/faultline-go/faultline/pkg/validate/mutant"
+const mutantPackage = "github.com/faultline-go/faultline/pkg/lab/linked/mutant"
 
 // switched is the program with all changes in it, each behind its switch. The
 // first one's number is given; the others follow.

@@ -5,7 +5,7 @@ import (
 	"math"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/grade/class"
+	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
 )
 
 // raw returns the points before the late penalty, including a fraction given by hand.

@@ -9,7 +9,7 @@ import (
 // BenchmarkClass grades classes in which everybody hands in another program, and
 // then the same ones again:
 //
-//	go test ./pkg/grade -run '^$' -bench Class -benchtime 1x -timeout 30m
+//	go test ./pkg/internal/grading/verdict -run '^$' -bench Class -benchtime 1x -timeout 30m
 func BenchmarkClass(b *testing.B) {
 	for _, students := range []int{60, 200} {
 		solution := changed(b, "")

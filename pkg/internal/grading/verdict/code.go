@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/grade/similar"
-	"github.com/faultline-go/faultline/pkg/internal/recognise"
+	"github.com/faultline-go/faultline/pkg/internal/grading/similar"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/recognise"
 )
 
 // Code is the code cells of a notebook, without those that check, for comparing

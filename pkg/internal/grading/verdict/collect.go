@@ -18,10 +18,10 @@ import (
 	"syscall"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/grade/class"
-	"github.com/faultline-go/faultline/pkg/internal/recognise"
-	"github.com/faultline-go/faultline/pkg/internal/saved"
-	"github.com/faultline-go/faultline/pkg/sandbox"
+	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
+	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
+	"github.com/faultline-go/faultline/pkg/internal/text/saved"
+	"github.com/faultline-go/faultline/pkg/lab/recognise"
 )
 
 const extension = ".ipynb"

@@ -8,10 +8,10 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/exercise/finality"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 func debugFinality(t *testing.T, replacements ...string) Report {

@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/notebook"
-	"github.com/faultline-go/faultline/pkg/sandbox"
+	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 var small = &exercise.Exercise{Name: "98-small", Package: "example.org/small", Roles: []string{"Node"}}

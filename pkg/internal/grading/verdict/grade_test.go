@@ -19,12 +19,12 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise/longestchain"
 	"github.com/faultline-go/faultline/pkg/exercise/raftelection"
 	"github.com/faultline-go/faultline/pkg/exercise/totalorder"
-	"github.com/faultline-go/faultline/pkg/exercise/version"
 	"github.com/faultline-go/faultline/pkg/exercise/warmup"
-	"github.com/faultline-go/faultline/pkg/internal/layout"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
-	"github.com/faultline-go/faultline/pkg/notebook"
-	"github.com/faultline-go/faultline/pkg/sandbox"
+	"github.com/faultline-go/faultline/pkg/internal/course/version"
+	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
+	"github.com/faultline-go/faultline/pkg/internal/source/layout"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 var known = []*exercise.Exercise{exactlyonce.Exercise}
@@ -42,7 +42,7 @@ func TestMain(m *testing.M) {
 
 // repository is the folder of our go.mod.
 var repository = func() string {
-	root, err := filepath.Abs("../..")
+	root, err := filepath.Abs("../../../..")
 	if err != nil {
 		panic(err)
 	}
@@ -107,7 +107,7 @@ func changed(t testing.TB, name string) string {
 		t.Fatal(err)
 	}
 	code := version.Plain(source.Code)
-	versions, err := version.Read("../exercise/exactlyonce/_versions")
+	versions, err := version.Read("../../../exercise/exactlyonce/_versions")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/grade/class"
-	"github.com/faultline-go/faultline/pkg/internal/grading"
+	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
+	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
 )
 
 // The values of Report.Clock that are not the name of a platform.

@@ -9,8 +9,8 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/exactlyonce"
 	"github.com/faultline-go/faultline/pkg/exercise/vectorclock"
-	"github.com/faultline-go/faultline/pkg/notebook"
-	"github.com/faultline-go/faultline/pkg/sandbox"
+	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 // The solution of 04b answers a secret's questions. The checks of 03a need no solution.

@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/quiz"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 // The releases wrote the notebooks, whose pictures have been removed, and graded them.
@@ -18,7 +18,7 @@ func TestQuizzesOfAnEarlierReleaseKeepTheirGrades(t *testing.T) {
 		"7caf8003/00a-quiz": quiz.Practice, "7caf8003/00b-graded-quiz": quiz.Graded,
 		"0c77fe24/00a-quiz": quiz.Practice, "0c77fe24/00b-graded-quiz": quiz.Graded,
 	} {
-		path := "../internal/quiz/testdata/" + name
+		path := "../../course/quiz/testdata/" + name
 		n, err := notebook.Read(path + ".ipynb.json")
 		if err != nil {
 			t.Fatal(err)

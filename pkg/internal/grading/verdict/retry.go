@@ -3,7 +3,7 @@ package grade
 import (
 	"slices"
 
-	"github.com/faultline-go/faultline/pkg/program"
+	"github.com/faultline-go/faultline/pkg/lab/program"
 )
 
 // retried judges a later part of the project again with the stand-in for its ledger, if a

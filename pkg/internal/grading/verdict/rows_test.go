@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/grade/class"
-	"github.com/faultline-go/faultline/pkg/sandbox"
+	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
+	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
 )
 
 // written are the lines of a table without its first.

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 // A student sees the seed of a failed check, and can test guesses of the secret against it.

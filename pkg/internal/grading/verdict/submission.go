@@ -12,11 +12,11 @@ import (
 	"unicode"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/grade/class"
-	"github.com/faultline-go/faultline/pkg/internal/recognise"
-	"github.com/faultline-go/faultline/pkg/internal/saved"
-	"github.com/faultline-go/faultline/pkg/notebook"
-	"github.com/faultline-go/faultline/pkg/sandbox"
+	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
+	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
+	"github.com/faultline-go/faultline/pkg/internal/text/saved"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/recognise"
 )
 
 // MaxSize is how large a submission may be without its outputs, in bytes.

@@ -5,19 +5,19 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/course"
-	"github.com/faultline-go/faultline/pkg/internal/carry"
-	"github.com/faultline-go/faultline/pkg/internal/quiz"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
+	"github.com/faultline-go/faultline/pkg/lab/carry"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 func TestAnyAnswerCountsAsWorkWithoutMetadata(t *testing.T) {
-	g := &Grader{Exercises: course.Exercises, root: "../.."}
+	g := &Grader{Exercises: course.Exercises, root: "../../../.."}
 	for _, e := range sample.Of(t, course.Exercises) {
 		if quiz.Is(e) {
 			continue
 		}
-		n, err := notebook.Read("../course/blank/" + e.Name + ".ipynb")
+		n, err := notebook.Read("../../../course/blank/" + e.Name + ".ipynb")
 		if err != nil {
 			t.Fatal(err)
 		}

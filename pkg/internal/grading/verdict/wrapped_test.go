@@ -5,9 +5,9 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/exercise/exactlyonce"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
-	"github.com/faultline-go/faultline/pkg/notebook"
-	"github.com/faultline-go/faultline/pkg/sandbox"
+	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 // TestWrappedConditionIsGradedAsWritten grades a solution that panics unless a line

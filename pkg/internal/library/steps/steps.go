@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/attach"
+	"github.com/faultline-go/faultline/pkg/internal/library/attach"
 )
 
 // table has a line for each check cell: its exercise, its checks, and the functions of its Step.

@@ -16,10 +16,10 @@ import (
 	"unicode"
 
 	"github.com/faultline-go/faultline/pkg/consensus"
-	"github.com/faultline-go/faultline/pkg/internal/command/terminal"
-	"github.com/faultline-go/faultline/pkg/internal/command/terminal/editor"
 	"github.com/faultline-go/faultline/pkg/internal/network/realnode"
 	"github.com/faultline-go/faultline/pkg/internal/network/verbs"
+	"github.com/faultline-go/faultline/pkg/internal/text/terminal"
+	"github.com/faultline-go/faultline/pkg/internal/text/terminal/editor"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

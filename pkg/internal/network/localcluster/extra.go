@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/command/spelling"
 	"github.com/faultline-go/faultline/pkg/internal/network/realnode"
+	"github.com/faultline-go/faultline/pkg/internal/text/spelling"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

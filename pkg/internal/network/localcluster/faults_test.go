@@ -19,7 +19,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/consensus"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 // operator types into a console, and reads what it prints.

@@ -16,8 +16,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
 	"github.com/faultline-go/faultline/pkg/internal/network/realnode"
+	"github.com/faultline-go/faultline/pkg/internal/system/atomicfile"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/program"
+	"github.com/faultline-go/faultline/pkg/lab/program"
 )
 
 const inTheLab = "install Faultline and open this notebook with `faultline lab`"

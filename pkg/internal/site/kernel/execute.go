@@ -11,9 +11,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/viewer/repeat"
-	"github.com/faultline-go/faultline/pkg/jupyter/limit"
-	"github.com/faultline-go/faultline/pkg/program"
+	"github.com/faultline-go/faultline/pkg/lab/limit"
+	"github.com/faultline-go/faultline/pkg/lab/program"
+	"github.com/faultline-go/faultline/pkg/lab/repeat"
 )
 
 // Process is a program to be run.

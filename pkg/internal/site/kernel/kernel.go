@@ -1,5 +1,5 @@
 // Package kernel is the Go kernel of the web page. What a cell means is decided
-// by pkg/program, as in the lab. This package adds the commands that need no
+// by pkg/lab/program, as in the lab. This package adds the commands that need no
 // shell, and leaves compiling and running to a [Machine]. It is ordinary Go; the
 // folder wasm connects it to a browser.
 //
@@ -11,8 +11,8 @@ import (
 	"encoding/json"
 	"unicode/utf8"
 
-	"github.com/faultline-go/faultline/pkg/internal/viewer/repeat"
-	"github.com/faultline-go/faultline/pkg/program"
+	"github.com/faultline-go/faultline/pkg/lab/program"
+	"github.com/faultline-go/faultline/pkg/lab/repeat"
 )
 
 // Machine builds and runs a program, and returns its exit code. When ctx ends, so

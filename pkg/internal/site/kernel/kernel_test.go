@@ -12,18 +12,18 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sessiontest"
 	_ "github.com/faultline-go/faultline/pkg/internal/testkit/updateflag"
-	"github.com/faultline-go/faultline/pkg/jupyter/sessiontest"
-	"github.com/faultline-go/faultline/pkg/program"
-	"github.com/faultline-go/faultline/pkg/program/toolchain"
+	"github.com/faultline-go/faultline/pkg/lab/program"
+	"github.com/faultline-go/faultline/pkg/lab/toolchain"
 )
 
 // Of the lab's sessions, these need nothing of a browser; labtest runs all.
 func TestSessions(t *testing.T) {
 	sample.Slow(t)
 	tools, err := toolchain.Open(t.Context(), toolchain.Options{
-		Go: "go", Root: "../../..", Index: filepath.Join(t.TempDir(), "index.json"),
+		Go: "go", Root: "../../../..", Index: filepath.Join(t.TempDir(), "index.json"),
 		Packages: func(context.Context) ([]string, error) {
 			return []string{"github.com/faultline-go/faultline/pkg/sim"}, nil
 		},
@@ -32,7 +32,7 @@ func TestSessions(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, name := range []string{"cells", "commands", "go", "help", "initialisers", "simulated"} {
-		sessiontest.Run(t, "../../jupyter/testdata/sessions/"+name+".txt", sessiontest.Page, func(t *testing.T) sessiontest.Kernel {
+		sessiontest.Run(t, "../../../lab/jupyter/testdata/sessions/"+name+".txt", sessiontest.Page, func(t *testing.T) sessiontest.Kernel {
 			return frontEnd(t.Context(), New(tools, native(tools, t.TempDir())))
 		})
 	}

@@ -18,7 +18,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/program/toolchain"
+	"github.com/faultline-go/faultline/pkg/lab/toolchain"
 )
 
 // Index says which packages a site has, and in which of its files.

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
-	"github.com/faultline-go/faultline/pkg/internal/viewer/repeat"
-	"github.com/faultline-go/faultline/pkg/program"
+	"github.com/faultline-go/faultline/pkg/lab/program"
+	"github.com/faultline-go/faultline/pkg/lab/repeat"
 )
 
 // keep remembers the cell's program for its controls. The machine keeps recent

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 // choice is the data of a control that nb.Choice shows.

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 func TestOnlyChoices(t *testing.T) {

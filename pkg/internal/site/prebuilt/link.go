@@ -10,7 +10,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 )
 
 // cellsFolder is where the go command sees the cells' packages. It exists only in an overlay. It is

@@ -12,7 +12,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 )
 
 // unit is a cell's program as a package, so that it can be linked with others whatever

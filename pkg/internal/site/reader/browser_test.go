@@ -20,13 +20,13 @@ import (
 	"testing"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/publish/prebuilt"
+	"github.com/faultline-go/faultline/pkg/internal/site/prebuilt"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/axe"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/webtest"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
-	"github.com/faultline-go/faultline/pkg/internal/viewer/repeat"
-	"github.com/faultline-go/faultline/pkg/jupyter"
-	"github.com/faultline-go/faultline/pkg/web"
-	"github.com/faultline-go/faultline/pkg/web/webtest"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/web"
+	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/repeat"
 )
 
 const (

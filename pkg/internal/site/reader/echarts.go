@@ -5,10 +5,10 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/faultline-go/faultline/pkg/internal/publish/frontend"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/frontend"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
-	"github.com/faultline-go/faultline/pkg/jupyter"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 func isECharts(o *notebook.Output) bool { return o.Data[live.EChartsMIME] != nil }
@@ -19,7 +19,7 @@ func (l *lesson) hasECharts() bool {
 
 // ECharts returns the files of the ECharts library that the pages need, by name.
 func ECharts(ctx context.Context, h jupyter.Home) (map[string][]byte, error) {
-	files, err := h.PinnedFiles(ctx, "pkg/jupyter/echarts.json")
+	files, err := h.PinnedFiles(ctx, "pkg/lab/jupyter/echarts.json")
 	if err != nil {
 		return nil, err
 	}

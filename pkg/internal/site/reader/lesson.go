@@ -13,12 +13,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/classroom/handout"
-	"github.com/faultline-go/faultline/pkg/internal/layout"
-	"github.com/faultline-go/faultline/pkg/internal/publish/prebuilt"
+	"github.com/faultline-go/faultline/pkg/internal/course/handout"
+	"github.com/faultline-go/faultline/pkg/internal/site/prebuilt"
+	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
-	"github.com/faultline-go/faultline/pkg/jupyter"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 // lesson is a notebook with its saved outputs.

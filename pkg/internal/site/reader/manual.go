@@ -9,8 +9,8 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/publish/manual"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/internal/course/manual"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 var picturePattern = regexp.MustCompile(`<img src="([^":]*)"`)

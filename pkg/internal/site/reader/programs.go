@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/faultline-go/faultline/pkg/internal/publish/prebuilt"
-	"github.com/faultline-go/faultline/pkg/jupyter"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/internal/site/prebuilt"
+	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 // program is a compressed WebAssembly program that runs some cells of one or more lessons.

@@ -10,8 +10,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/wording"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/internal/text/wording"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 // quizPage has all questions of the practice quiz. The tour's page takes its questions from there.

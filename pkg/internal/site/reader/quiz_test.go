@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/quiz"
-	"github.com/faultline-go/faultline/pkg/notebook"
-	"github.com/faultline-go/faultline/pkg/web/webtest"
+	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/webtest"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 // A reader on a phone answers in the tour, goes on on the quiz's page, and hands in the notebook.

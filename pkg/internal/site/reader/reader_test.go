@@ -14,10 +14,10 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"github.com/faultline-go/faultline/pkg/internal/publish/notices"
+	"github.com/faultline-go/faultline/pkg/internal/source/notices"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/committed"
-	"github.com/faultline-go/faultline/pkg/jupyter"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 func clone(t testing.TB) jupyter.Home {

@@ -12,9 +12,9 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/faultline-go/faultline/pkg/internal/publish/frontend"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/frontend"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 // exerciseLink is an exercise on the root page.

@@ -7,15 +7,15 @@ import (
 	"io"
 	"path/filepath"
 
-	"github.com/faultline-go/faultline/pkg/internal/publish/prebuilt"
-	"github.com/faultline-go/faultline/pkg/jupyter"
-	"github.com/faultline-go/faultline/pkg/web"
+	"github.com/faultline-go/faultline/pkg/internal/site/prebuilt"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/web"
+	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 )
 
 // Pako returns the library with which old browsers decompress gzip. The first call downloads it
 // from npm. If that fails, Pako writes a warning to out and returns nil.
 func Pako(ctx context.Context, h jupyter.Home, out io.Writer) []byte {
-	files, err := h.PinnedFiles(ctx, "pkg/internal/publish/reader/pako.json")
+	files, err := h.PinnedFiles(ctx, "pkg/internal/site/reader/pako.json")
 	if err != nil {
 		fmt.Fprintln(out, "Safari before 16.4 and Firefox before 113 will not run the experiments, because they need pako:", err)
 	}

@@ -10,12 +10,12 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/classroom/handout"
-	"github.com/faultline-go/faultline/pkg/internal/publish/notices"
-	"github.com/faultline-go/faultline/pkg/internal/publish/prebuilt"
-	"github.com/faultline-go/faultline/pkg/jupyter"
-	"github.com/faultline-go/faultline/pkg/notebook"
-	"github.com/faultline-go/faultline/pkg/web"
+	"github.com/faultline-go/faultline/pkg/internal/course/handout"
+	"github.com/faultline-go/faultline/pkg/internal/site/prebuilt"
+	"github.com/faultline-go/faultline/pkg/internal/source/notices"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/web"
+	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 // SlidesMark is a text by which a file of slides can be recognised.
@@ -23,7 +23,7 @@ const SlidesMark = `<meta name="generator" content="Faultline slides">`
 
 // Reveal returns the files of reveal.js by name. The first call downloads them from npm.
 func Reveal(ctx context.Context, h jupyter.Home) (map[string][]byte, error) {
-	return h.PinnedFiles(ctx, "pkg/internal/publish/reader/reveal.json")
+	return h.PinnedFiles(ctx, "pkg/internal/site/reader/reveal.json")
 }
 
 // Slides returns the tour as one HTML file that needs no network and no other file.

@@ -9,9 +9,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
-	"github.com/faultline-go/faultline/pkg/notebook"
-	"github.com/faultline-go/faultline/pkg/web/webtest"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/webtest"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 // screen is what a reader sees the tour on.
@@ -195,7 +195,7 @@ func TestChaptersCanBeLinkedAndResumed(t *testing.T) {
 
 // The page of 7caf8003 stored the same values as its notebook, and an earlier one stored typed guesses.
 func TestTheLastScreenListsBetsOnTheEarlierTour(t *testing.T) {
-	old, err := notebook.Read("../../classroom/update/testdata/tour-7caf8003.json")
+	old, err := notebook.Read("../../course/update/testdata/tour-7caf8003.json")
 	if err != nil {
 		t.Fatal(err)
 	}

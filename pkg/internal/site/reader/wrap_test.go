@@ -7,8 +7,8 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"github.com/faultline-go/faultline/pkg/notebook"
-	"github.com/faultline-go/faultline/pkg/web/webtest"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/webtest"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 func TestCodeAndOutputWrapOnAPhoneAndAreCopiedAsTheyAre(t *testing.T) {

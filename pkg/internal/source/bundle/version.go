@@ -15,7 +15,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/gorelease"
+	"github.com/faultline-go/faultline/pkg/internal/source/gorelease"
 )
 
 const module = "github.com/faultline-go/faultline"
@@ -41,7 +41,7 @@ func (v Version) String() string {
 var stamp []byte
 
 // StampFile is the path of the stamp in a clone.
-const StampFile = "pkg/internal/publish/bundle/stamp.json"
+const StampFile = "pkg/internal/source/bundle/stamp.json"
 
 // Stamp records the version in the copy of the sources at dir.
 func (v Version) Stamp(dir string) error {

@@ -19,8 +19,8 @@ import (
 
 	"golang.org/x/mod/modfile"
 
-	"github.com/faultline-go/faultline/pkg/internal/layout"
-	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
+	"github.com/faultline-go/faultline/pkg/internal/source/bundle"
+	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 )
 
 const module = "github.com/faultline-go/faultline"
@@ -120,7 +120,7 @@ func writeModule(w io.Writer, files fs.FS) {
 
 // counts reports whether a file below pkg can change a result. Package web only shows results.
 func counts(name string) bool {
-	return layout.IsCode(name) && name != bundle.StampFile && !strings.HasPrefix(name, "pkg/web/") && !isHidden(name)
+	return layout.IsCode(name) && name != bundle.StampFile && !strings.HasPrefix(name, "pkg/internal/viewer/web/") && !isHidden(name)
 }
 
 func isGo(name string) bool { return path.Ext(name) == ".go" || name == "go.mod" }

@@ -8,35 +8,35 @@ import (
 	"testing/fstest"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
+	"github.com/faultline-go/faultline/pkg/internal/source/bundle"
 )
 
 // files says of each file whether a change to it counts.
 var files = map[string]bool{
-	"go.mod":                              true,
-	"go.sum":                              true,
-	"main.go":                             true,
-	"pkg/sim/world.go":                    true,
-	"pkg/sandbox/guest/guest.go":          true,
-	"pkg/sandbox/cold/go1.26.txt":         true,
-	"pkg/exercise/crdt/checks.go":         true,
-	"pkg/exercise/crdt/answers.json":      true,
-	"pkg/exercise/crdt/mistakes.json":     true,
-	"pkg/lesson/node.go":                  true,
-	"notebooks/10-raft.ipynb":             false,
-	"solutions/03a-exactly-once.ipynb":    false,
-	"README.md":                           false,
-	"docs/learn/install.md":               false,
-	"requirements.txt":                    false,
-	"pkg/course/blank/pictures.json":      false,
-	"pkg/course/blank/00c-warm-up.ipynb":  false,
-	"pkg/web/src/dom.js":                  false,
-	"pkg/web/lab.json":                    false,
-	"pkg/web/cluster/viewer.js":           false,
-	"pkg/sim/world_test.go":               false,
-	"pkg/sim/.world.go.swp":               false,
-	"pkg/exercise/crdt/_versions/right.x": false,
-	bundle.StampFile:                      false,
+	"go.mod":                        true,
+	"go.sum":                        true,
+	"main.go":                       true,
+	"pkg/sim/world.go":              true,
+	"pkg/lab/linked/guest/guest.go": true,
+	"pkg/internal/grading/sandbox/cold/go1.26.txt": true,
+	"pkg/exercise/crdt/checks.go":                  true,
+	"pkg/exercise/crdt/answers.json":               true,
+	"pkg/exercise/crdt/mistakes.json":              true,
+	"pkg/lesson/node.go":                           true,
+	"notebooks/10-raft.ipynb":                      false,
+	"solutions/03a-exactly-once.ipynb":             false,
+	"README.md":                                    false,
+	"docs/learn/install.md":                        false,
+	"requirements.txt":                             false,
+	"pkg/course/blank/pictures.json":               false,
+	"pkg/course/blank/00c-warm-up.ipynb":           false,
+	"pkg/internal/viewer/web/src/dom.js":           false,
+	"pkg/internal/viewer/web/lab.json":             false,
+	"pkg/internal/viewer/web/cluster/viewer.js":    false,
+	"pkg/sim/world_test.go":                        false,
+	"pkg/sim/.world.go.swp":                        false,
+	"pkg/exercise/crdt/_versions/right.x":          false,
+	bundle.StampFile:                               false,
 }
 
 // sources returns the files, of which one has been edited.

@@ -2,11 +2,11 @@
 //
 // These parts depend on formats that Go may change in any release:
 //
-//   - pkg/program/toolchain reads export data with go/importer, and calls the compiler and linker.
-//   - pkg/site splits archives, edits the compiler's sources, and ships an importer to the browser.
-//   - pkg/internal/publish/prebuilt bundles wasm_exec.js, and calls the linker.
-//   - pkg/sandbox lists the runtime's cold functions, rewrites modules, and serves the build cache.
-//   - pkg/internal/quiz/own and pkg/validate read export data with x/tools.
+//   - pkg/lab/toolchain reads export data with go/importer, and calls the compiler and linker.
+//   - pkg/internal/site splits archives, edits the compiler's sources, and ships an importer to the browser.
+//   - pkg/internal/site/prebuilt bundles wasm_exec.js, and calls the linker.
+//   - pkg/internal/grading/sandbox lists the runtime's cold functions, rewrites modules, and serves the build cache.
+//   - pkg/internal/grading/oral and pkg/internal/grading/validate read export data with x/tools.
 //
 // They run only with a tested release. A program that reads export data must also have been
 // built by the release that wrote it, since its importer and type checker are part of Go; see [Own].

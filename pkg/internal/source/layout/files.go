@@ -16,8 +16,8 @@ const (
 	Blank = "pkg/course/blank"
 	// FrontEnd is the folder of the scripts and styles, and LabExtension is the file into
 	// which those for JupyterLab are bundled.
-	FrontEnd     = "pkg/web/src"
-	LabExtension = "pkg/web/lab.json"
+	FrontEnd     = "pkg/internal/viewer/web/src"
+	LabExtension = "pkg/internal/viewer/web/lab.json"
 	// Lessons is the folder of the lessons, and Further that of the further reading.
 	Lessons = "notebooks"
 	Further = Lessons + "/further"
@@ -75,7 +75,7 @@ func isSkippedFolder(name string) bool {
 	base := path.Base(name)
 	return slices.Contains(skippedFolders, base) || strings.HasPrefix(base, ".") ||
 		base == OldVersions && strings.HasPrefix(name, "pkg/") ||
-		name == "pkg/jupyter/labtest" || name == "pkg/internal/classroom/folder/sample/exercises"
+		name == "pkg/internal/testkit/labtest" || name == "pkg/internal/grading/folder/sample/exercises"
 }
 
 func isSkippedFile(name string) bool {

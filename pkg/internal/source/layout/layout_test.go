@@ -59,7 +59,7 @@ func TestEveryPackageHasOneRow(t *testing.T) {
 	for path := range packages(t) {
 		_, ok := find(path)
 		if !ok {
-			t.Errorf("%s has no row: add one to pkg/internal/layout/table.go, and run this test with -update", path)
+			t.Errorf("%s has no row: add one to pkg/internal/source/layout/table.go, and run this test with -update", path)
 		}
 	}
 	for _, row := range table {
@@ -100,7 +100,7 @@ var releasedTooling = strings.Fields(`chart/draw cli course exercise/begin exerc
 	program program/toolchain sandbox sandbox/guest site site/kernel validate validate/mutant web`)
 
 // importedByCells cannot be internal, because the kernels add its import to programs outside pkg.
-const importedByCells = "pkg/program/lineprobe"
+const importedByCells = "pkg/lab/linked/lineprobe"
 
 func TestNewToolingIsInternal(t *testing.T) {
 	for path, p := range packages(t) {
@@ -131,9 +131,9 @@ func TestLibraryPackagesHaveRunnableExamples(t *testing.T) {
 
 func TestCellsOf(t *testing.T) {
 	for path, want := range map[string]Cells{
-		"pkg/sim": LabAndWeb, "pkg/exercise/raftlog": LabAndWeb, "pkg/exercise/release": LabOnly, "pkg/sandbox/guest": Nowhere,
+		"pkg/sim": LabAndWeb, "pkg/exercise/raftlog": LabAndWeb, "pkg/internal/course/release": LabOnly, "pkg/lab/linked/guest": Nowhere,
 		// Packages that an instructor might add.
-		"pkg/mine": LabAndWeb, "pkg/exercise/mine/parts": LabAndWeb, "pkg/internal/mine": LabOnly, "pkg/grade/mine": Nowhere,
+		"pkg/mine": LabAndWeb, "pkg/exercise/mine/parts": LabAndWeb, "pkg/internal/mine": LabOnly, "pkg/internal/grading/verdict/mine": Nowhere,
 	} {
 		if got := CellsOf(path); got != want {
 			t.Errorf("CellsOf(%q) = %d, want %d", path, got, want)
@@ -142,7 +142,7 @@ func TestCellsOf(t *testing.T) {
 }
 
 func TestUpdateWorksWithDatadriven(t *testing.T) {
-	datadriven := []string{"github.com/cockroachdb/datadriven", module + "/pkg/consensus/converse", module + "/pkg/jupyter/sessiontest"}
+	datadriven := []string{"github.com/cockroachdb/datadriven", module + "/pkg/internal/testkit/converse", module + "/pkg/internal/testkit/sessiontest"}
 	for path, p := range packages(t) {
 		imports := slices.Concat(p.TestImports, p.XTestImports)
 		if slices.ContainsFunc(imports, func(imp string) bool { return slices.Contains(datadriven, imp) }) &&
@@ -187,7 +187,7 @@ func TestACellWithTheSimulatorLinksLittle(t *testing.T) {
 func TestACellWithoutASpecLinksNoSearch(t *testing.T) {
 	const nb = module + "/pkg/nb"
 	if linked(t, nb, module+"/pkg/explore") == linked(t, nb) {
-		t.Error("pkg/nb imports the searches: reach them through pkg/internal/claim")
+		t.Error("pkg/nb imports the searches: reach them through pkg/internal/library/claim")
 	}
 }
 

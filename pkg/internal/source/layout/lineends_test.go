@@ -9,12 +9,12 @@ import (
 
 func TestACheckoutWithAutocrlfHasTheSameBytes(t *testing.T) {
 	files := map[string]string{
-		"pkg/grade/testdata/windows.csv": "name,points\r\nAnn,5\r\n",
-		"pkg/grade/testdata/unix.csv":    "name,points\nAnn,5\n",
+		"pkg/internal/grading/verdict/testdata/windows.csv": "name,points\r\nAnn,5\r\n",
+		"pkg/internal/grading/verdict/testdata/unix.csv":    "name,points\nAnn,5\n",
 	}
 	for _, name := range []string{
-		".gitattributes", ".ci/run", ".ci/released.api", "main.go", "pkg/exercise/begin/template/node.go.tmpl",
-		"pkg/internal/publish/reader/preview.png", Blank + "/04b-lamport-clock.ipynb",
+		".gitattributes", ".ci/run", ".ci/released.api", "main.go", "pkg/internal/course/begin/template/node.go.tmpl",
+		"pkg/internal/site/reader/preview.png", Blank + "/04b-lamport-clock.ipynb",
 	} {
 		files[name] = read(t, root+name)
 	}

@@ -13,10 +13,10 @@ import (
 
 var update = flag.Bool("update", false, "regenerate the map in docs/internals/architecture.md")
 
-const root = "../../../"
+const root = "../../../../"
 
 func TestArchitecturePageShowsTheTable(t *testing.T) {
-	const file, begin, end = root + "docs/internals/architecture.md", "<!-- generated from pkg/internal/layout -->\n", "<!-- end of generated text -->\n"
+	const file, begin, end = root + "docs/internals/architecture.md", "<!-- generated from pkg/internal/source/layout -->\n", "<!-- end of generated text -->\n"
 	before, rest, _ := strings.Cut(read(t, file), begin)
 	old, after, found := strings.Cut(rest, end)
 	switch want := packageMap(); {
@@ -27,7 +27,7 @@ func TestArchitecturePageShowsTheTable(t *testing.T) {
 			t.Fatal(err)
 		}
 	case old != want:
-		t.Error("the map in docs/internals/architecture.md is out of date: run go test ./pkg/internal/layout -update")
+		t.Error("the map in docs/internals/architecture.md is out of date: run go test ./pkg/internal/source/layout -update")
 	}
 }
 

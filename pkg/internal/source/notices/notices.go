@@ -1,5 +1,5 @@
 // Package notices holds Faultline's licence and those of the code that is distributed with it.
-// "go test ./pkg/internal/publish/notices -update" generates the text from the dependencies' own files.
+// "go test ./pkg/internal/source/notices -update" generates the text from the dependencies' own files.
 package notices
 
 import _ "embed"

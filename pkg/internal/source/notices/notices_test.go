@@ -14,7 +14,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 var update = flag.Bool("update", false, "regenerate NOTICES.txt")
@@ -45,7 +45,7 @@ const (
 // was made from the packages that are pinned now. Only updating the second needs a network.
 func TestEveryDependencyHasItsNotice(t *testing.T) {
 	sample.Slow(t)
-	const remedy = "run go test ./pkg/internal/publish/notices -update"
+	const remedy = "run go test ./pkg/internal/source/notices -update"
 	first, second, _ := strings.Cut(Text, webHeading)
 	wantFirst := introduction + goHeading + goNotices(t).String()
 	npm, wheels := pinnedPackages(t)
@@ -141,7 +141,7 @@ type module struct {
 func linkedModules(t *testing.T) (modules []module) {
 	// The kernel is a module of its own with our requirements, so its imports stand for it.
 	packages := []string{"./..."}
-	for _, path := range glob(t, root, "pkg/jupyter/gonb/*.go.txt") {
+	for _, path := range glob(t, root, "pkg/lab/jupyter/gonb/*.go.txt") {
 		packages = append(packages, importsOf(t, path)...)
 	}
 	const format = `{{with .Module}}{{if not .Main}}{{.Path}} {{.Version}}|{{.Dir}}|{{$.Dir}}{{"\n"}}{{end}}{{end}}`

@@ -1,5 +1,5 @@
 // Package copies lets a program in a web page, which has one thread, use more cores. The page
-// starts copies of the program (pkg/web/src/wasm/spawn.js), and passes their reports on.
+// starts copies of the program (pkg/internal/viewer/web/src/wasm/spawn.js), and passes their reports on.
 // On other platforms there are no copies.
 package copies
 

@@ -2,7 +2,7 @@ package copies
 
 import "syscall/js"
 
-// page is set by pkg/web/src/wasm/process.js, unless the program may start no copy.
+// page is set by pkg/internal/viewer/web/src/wasm/process.js, unless the program may start no copy.
 var page = js.Global().Get("faultlineCopies")
 
 // Count returns how many copies may work while the program waits for them.

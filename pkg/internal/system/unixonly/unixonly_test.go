@@ -14,7 +14,7 @@ import (
 func TestTheOnlyErrorOnWindowsIsTheExplanation(t *testing.T) {
 	all, err := packages.Load(&packages.Config{
 		Mode:  packages.LoadAllSyntax &^ packages.NeedTypesInfo,
-		Dir:   "../../..",
+		Dir:   "../../../..",
 		Env:   append(os.Environ(), "GOOS=windows", "CGO_ENABLED=0"),
 		Tests: true,
 	}, "./...")

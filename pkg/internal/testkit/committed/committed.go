@@ -13,8 +13,8 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/faultline-go/faultline/pkg/internal/layout"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/source/layout"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 // Course returns a folder that contains the folder notebooks. In a quick run, that has the lessons of

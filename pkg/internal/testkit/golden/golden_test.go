@@ -38,7 +38,7 @@ func printed(t *testing.T) string {
 }
 
 // A difference means that released results, seeds and schedules lose their
-// meaning. If that is meant: go test ./pkg/sim/golden -update
+// meaning. If that is meant: go test ./pkg/internal/testkit/golden -update
 func TestTheTableIsAsReleased(t *testing.T) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(0))
 	for _, procs := range []int{1, 8} {

@@ -3,7 +3,7 @@
 // is named by its checksum, and by a hash of its whole trace, contents, clocks
 // and all; its schedule, saved, loaded and run, must give both again.
 //
-//	go run ./pkg/sim/golden
+//	go run ./pkg/internal/testkit/golden
 //
 // Its tests compare the lines with testdata/table.txt, on this machine and, as
 // other programs, for other processors: see machines_test.go.

@@ -11,8 +11,8 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/axe"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 // bothKernels runs a test in JupyterLab and, as a slow test, in the web version.

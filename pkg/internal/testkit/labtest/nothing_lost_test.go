@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/carry"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
+	"github.com/faultline-go/faultline/pkg/lab/carry"
 )
 
 const ledgerFile, nodeFile = "exercises/20a-ledger.ipynb", "exercises/20b-full-node.ipynb"

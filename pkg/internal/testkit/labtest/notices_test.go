@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 // saysHowToHandIn waits until the verdict's sentence on handing in is on the screen, without scrolling.

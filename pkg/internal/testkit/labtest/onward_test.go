@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 const firstLesson = "notebooks/01-what-is-a-distributed-system.ipynb"

@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
-	"github.com/faultline-go/faultline/pkg/web/webtest"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/webtest"
 )
 
 // A student measures the attack, watches the race, saves it, protects the shop, and starts the challenge.

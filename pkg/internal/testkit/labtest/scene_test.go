@@ -8,15 +8,15 @@ import (
 	"testing"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 // JupyterLab matches outputs by their positions, and each guest puts another output before the scene.
 func TestASliderThatAddsControlsKeepsItsScene(t *testing.T) {
 	sample.Slow(t)
 	lab := Start(t)
-	cells := committed(t, "pkg/internal/publish/reader/testdata/folded.ipynb").Cells
+	cells := committed(t, "pkg/internal/site/reader/testdata/folded.ipynb").Cells
 	page := lab.Open(lab.Write("guests.ipynb", cells[len(cells)-1].Source))
 	page.Run(0)
 	lab.click("the way past the bet", inScene(0, "Just show me"))

@@ -20,15 +20,15 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/faultline-go/faultline/pkg/course"
-	"github.com/faultline-go/faultline/pkg/internal/layout"
-	"github.com/faultline-go/faultline/pkg/internal/quiz"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/hands"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/notebooktest"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sessiontest"
 	_ "github.com/faultline-go/faultline/pkg/internal/testkit/updateflag"
-	"github.com/faultline-go/faultline/pkg/jupyter"
-	"github.com/faultline-go/faultline/pkg/jupyter/notebooktest"
-	"github.com/faultline-go/faultline/pkg/jupyter/sessiontest"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 // A student follows the link, runs the first notebook, solves an exercise, loses
@@ -192,11 +192,11 @@ func (p *Page) givesWhatIsCommitted() {
 
 // The kernel of the page answers as the lab's does.
 func TestSiteSessions(t *testing.T) {
-	sample.Slow(t) // pkg/site/kernel runs most of them without a browser
+	sample.Slow(t) // pkg/internal/site/kernel runs most of them without a browser
 	t.Parallel()
 	lab, _ := visit(t)
 	lab.follow(startHere)
-	sessiontest.Run(t, "../testdata/sessions/*.txt", sessiontest.Page, func(t *testing.T) sessiontest.Kernel { return lab.In(t).restarted() })
+	sessiontest.Run(t, "../../../lab/jupyter/testdata/sessions/*.txt", sessiontest.Page, func(t *testing.T) sessiontest.Kernel { return lab.In(t).restarted() })
 }
 
 // The web version has the lab's main features. They share one visit, because a new browser has to

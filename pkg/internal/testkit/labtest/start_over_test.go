@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 const furtherLesson, lessonEdit = "notebooks/further/09-paxos-further.ipynb", "// my experiment"

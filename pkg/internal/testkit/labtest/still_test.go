@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 // The reader meets a cluster as a still picture, starts it in each way, and keeps its goal in view.

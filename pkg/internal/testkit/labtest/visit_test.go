@@ -22,12 +22,12 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/faultline-go/faultline/pkg/cli"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sessiontest"
 	_ "github.com/faultline-go/faultline/pkg/internal/testkit/updateflag"
-	"github.com/faultline-go/faultline/pkg/jupyter/sessiontest"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
-const root = "../../.."
+const root = "../../../.."
 
 var siteDir string // removed when all tests have ended
 

@@ -16,7 +16,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/testkit/freeport"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/hands"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 func TestWebKitSwitchesAClaim(t *testing.T) {

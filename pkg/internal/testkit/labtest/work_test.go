@@ -15,8 +15,8 @@ import (
 	"github.com/chromedp/cdproto/storage"
 	"github.com/chromedp/chromedp"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/hands"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 // clockProgress is the key in localStorage for the points and hints of clockExercise.

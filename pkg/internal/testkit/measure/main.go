@@ -17,9 +17,9 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/consensus"
 	"github.com/faultline-go/faultline/pkg/consensus/raft"
-	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
 	"github.com/faultline-go/faultline/pkg/internal/network/localcluster"
 	"github.com/faultline-go/faultline/pkg/internal/network/realnode"
+	"github.com/faultline-go/faultline/pkg/internal/system/atomicfile"
 	"github.com/faultline-go/faultline/pkg/lesson/measured"
 	"github.com/faultline-go/faultline/pkg/sim"
 )

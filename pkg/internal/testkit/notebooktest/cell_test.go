@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
-	"github.com/faultline-go/faultline/pkg/program/toolchain"
+	"github.com/faultline-go/faultline/pkg/lab/toolchain"
 )
 
 var errHangs = errors.New("the cell is still running after two minutes")

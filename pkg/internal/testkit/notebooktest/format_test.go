@@ -8,7 +8,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/faultline-go/faultline/pkg/program"
+	"github.com/faultline-go/faultline/pkg/lab/program"
 )
 
 func TestFormattingACellTwiceChangesNothing(t *testing.T) {

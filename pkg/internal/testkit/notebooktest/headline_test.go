@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 // headlineCells has the ID of the cell that draws each notebook's headline chart.

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 var terminalCommand = regexp.MustCompile(`faultline (run|zoo|papers|play|trace|replay)\b|go run \.|go doc `)

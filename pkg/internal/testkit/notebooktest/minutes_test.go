@@ -14,8 +14,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 var update = flag.Bool("update", false, "regenerate the minutes in docs/learn/course.md, the lists of paths, and the exercises' pictures")
@@ -102,7 +102,7 @@ func TestCourseMinutes(t *testing.T) {
 		checked++
 		estimate := effortOf(n).minutes()
 		if listed, _ := strconv.ParseFloat(match[3], 64); !*update && math.Abs(listed-estimate) > tolerance {
-			t.Errorf("docs/learn/course.md gives %s %s minutes, but the estimate is %.0f: go test ./pkg/jupyter/notebooktest -run CourseMinutes -update", match[2], match[3], estimate)
+			t.Errorf("docs/learn/course.md gives %s %s minutes, but the estimate is %.0f: go test ./pkg/internal/testkit/notebooktest -run CourseMinutes -update", match[2], match[3], estimate)
 		}
 		rounded := 5 * math.Round(estimate/5)
 		if !isExercise && !strings.Contains(source, "tour") { // the tour has no code to change

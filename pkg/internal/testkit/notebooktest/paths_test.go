@@ -14,13 +14,13 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/layout"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/internal/source/layout"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 const (
-	pathsFile  = "pkg/web/src/components/home/paths.json"
+	pathsFile  = "pkg/internal/viewer/web/src/components/home/paths.json"
 	coursePage = "docs/learn/course.md"
 	startHere  = "notebooks/00-start-here.ipynb"
 )
@@ -109,7 +109,7 @@ func TestPathsAreListed(t *testing.T) {
 		}
 	}
 	if list.FindString(sourceFile(t, coursePage)) != inPage || list.FindString(textOf(t, lesson)) != inLesson {
-		t.Errorf("%s or Start here differs from %s: go test ./pkg/jupyter/notebooktest -run PathsAreListed -update", coursePage, pathsFile)
+		t.Errorf("%s or Start here differs from %s: go test ./pkg/internal/testkit/notebooktest -run PathsAreListed -update", coursePage, pathsFile)
 	}
 }
 

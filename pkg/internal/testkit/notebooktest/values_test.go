@@ -11,7 +11,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 // Readers are invited to change the numbers that a cell gives names to, such as

@@ -10,7 +10,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/chart"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
-	"github.com/faultline-go/faultline/pkg/web"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/web"
 )
 
 func TestFacesKeepTheirColoursInTheDark(t *testing.T) {

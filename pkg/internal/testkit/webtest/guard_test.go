@@ -22,7 +22,7 @@ var imitation = regexp.MustCompile(`\.(click|focus|select|requestSubmit)\((\)|\{
 // person's action says why after "// scripted:". Benchmarks are exempt, because they
 // measure with the page's clock.
 func TestBrowserTestsUseHands(t *testing.T) {
-	packages, checked := os.DirFS("../.."), 0
+	packages, checked := os.DirFS("../../.."), 0
 	err := fs.WalkDir(packages, ".", func(name string, _ fs.DirEntry, err error) error {
 		isScript := path.Dir(name) == "jupyter/labtest/testdata"
 		if err != nil || !isScript && path.Ext(name) != ".go" || path.Dir(name) == "internal/testkit/hands" || name == "web/webtest/guard_test.go" {

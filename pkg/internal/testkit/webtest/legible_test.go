@@ -66,7 +66,7 @@ func TestADensePictureScrollsOnAPhone(t *testing.T) {
 }
 
 func TestAHistoryThatScrollsShowsItsVerdictOnAPhone(t *testing.T) {
-	svg, err := os.ReadFile("../../chart/testdata/gallery-history-violated.svg")
+	svg, err := os.ReadFile("../../../chart/testdata/gallery-history-violated.svg")
 	if err != nil {
 		t.Fatal(err)
 	}

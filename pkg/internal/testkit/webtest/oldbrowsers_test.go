@@ -11,11 +11,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/publish/frontend"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/clusterpage"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/frontend"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
-	"github.com/faultline-go/faultline/pkg/web"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/web"
 )
 
 // firstScene returns the data of the first scene in the tour's saved outputs.
@@ -26,7 +26,7 @@ func firstScene(t *testing.T) json.RawMessage {
 			Outputs []struct{ Data map[string]any }
 		}
 	}
-	text, err := os.ReadFile("../../../notebooks/00-blockchain-tour.ipynb")
+	text, err := os.ReadFile("../../../../notebooks/00-blockchain-tour.ipynb")
 	if err == nil {
 		err = json.Unmarshal(text, &tour)
 	}
@@ -47,7 +47,7 @@ func firstScene(t *testing.T) json.RawMessage {
 // scenePage returns a page like a saved race that shows the tour's first scene.
 func scenePage(t *testing.T) string {
 	t.Helper()
-	bundler := frontend.Bundler{Root: "../../..", Minify: true}
+	bundler := frontend.Bundler{Root: "../../../..", Minify: true}
 	must := func(bundle []byte, err error) []byte {
 		if err != nil {
 			t.Fatal(err)

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/chart"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/web"
 	"github.com/faultline-go/faultline/pkg/sim"
-	"github.com/faultline-go/faultline/pkg/web"
 )
 
 const ms = time.Millisecond

@@ -1,4 +1,4 @@
-// Package cluster records runs for the viewer in pkg/web/src/components/cluster, and answers that
+// Package cluster records runs for the viewer in pkg/internal/viewer/web/src/components/cluster, and answers that
 // viewer's questions. Go simulates, judges and lays out; the viewer only plays a
 // [Recording] and sends back the reader's moves.
 //
@@ -113,7 +113,7 @@ type Verdict struct {
 	Reason   string `json:"reason,omitempty"`
 }
 
-// Recording is a run as the viewer plays it; pkg/web/src/components/cluster/types.d.ts mirrors it.
+// Recording is a run as the viewer plays it; pkg/internal/viewer/web/src/components/cluster/types.d.ts mirrors it.
 // Times are true times in nanoseconds. An X is a position on the viewer's time axis,
 // on which a typical message takes 1 and idle stretches are compressed.
 type Recording struct {

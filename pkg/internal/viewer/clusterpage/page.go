@@ -11,7 +11,7 @@ import (
 	"io"
 
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
-	"github.com/faultline-go/faultline/pkg/web"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/web"
 )
 
 // Write writes a page that plays the recording. It needs no network and no other

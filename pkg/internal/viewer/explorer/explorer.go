@@ -1,5 +1,5 @@
 // Package explorer declares the data of the block explorer that a scene shows below its stage.
-// components/explorer in pkg/web/src draws it, and saves the scene as a page.
+// components/explorer in pkg/internal/viewer/web/src draws it, and saves the scene as a page.
 package explorer
 
 import "github.com/faultline-go/faultline/pkg/sim"

@@ -1,5 +1,5 @@
 // Package figure holds the servers and people of still pictures. They follow the drawings
-// in pkg/web/src/components/scene, without the details that would enlarge every notebook.
+// in pkg/internal/viewer/web/src/components/scene, without the details that would enlarge every notebook.
 package figure
 
 import (

@@ -202,7 +202,7 @@ func withoutContainers(rule string) string {
 	return containerUnit.ReplaceAllString(strings.ReplaceAll(rule, "@container", "@media"), "${1}vw")
 }
 
-// withoutHas selects by an attribute that pkg/web/src/browser/has.js maintains.
+// withoutHas selects by an attribute that pkg/internal/viewer/web/src/browser/has.js maintains.
 func withoutHas(rule string) string {
 	return replaceCalls(rule, ":has", func(selectors []string) string {
 		for i, selector := range selectors {

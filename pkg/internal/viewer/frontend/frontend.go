@@ -1,4 +1,4 @@
-// Package frontend bundles the scripts and styles in pkg/web/src with esbuild. It reads them
+// Package frontend bundles the scripts and styles in pkg/internal/viewer/web/src with esbuild. It reads them
 // from disk, so editing one does not change any Go package. Start with [Bundler].
 package frontend
 
@@ -16,7 +16,7 @@ import (
 )
 
 // Dir is the folder of the sources, below the root of the module.
-const Dir = "pkg/web/src"
+const Dir = "pkg/internal/viewer/web/src"
 
 // Bundler bundles entries, which are named by their paths below [Dir].
 type Bundler struct {

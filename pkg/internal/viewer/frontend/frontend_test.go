@@ -11,8 +11,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/layout"
-	"github.com/faultline-go/faultline/pkg/internal/setup"
+	"github.com/faultline-go/faultline/pkg/internal/source/layout"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 var update = flag.Bool("update", false, "regenerate the committed bundles")
@@ -91,7 +91,7 @@ func TestInputsAreTheFilesThatABundleReaches(t *testing.T) {
 
 func TestAnErrorNamesItsPlace(t *testing.T) {
 	b := bundlerOf(t, map[string]string{"a.js": "\nimport { b } from './b.js'; b();", "b.js": "export const c = 1;"})
-	if _, err := b.Script("a.js"); err == nil || !strings.Contains(err.Error(), "pkg/web/src/a.js:2:10") {
+	if _, err := b.Script("a.js"); err == nil || !strings.Contains(err.Error(), "pkg/internal/viewer/web/src/a.js:2:10") {
 		t.Errorf("the error is %v", err)
 	}
 }
@@ -115,14 +115,14 @@ func TestEmbeddedBundlesAreCurrent(t *testing.T) {
 			t.Fatal(err)
 		}
 		want := append([]byte("/* Code generated from src/"+file.entry+". DO NOT EDIT. */\n"), content...)
-		path := filepath.Join(root, "pkg/web", file.name)
+		path := filepath.Join(root, "pkg/internal/viewer/web", file.name)
 		if *update {
 			if err := os.WriteFile(path, want, 0o644); err != nil {
 				t.Fatal(err)
 			}
 		}
 		if got, _ := os.ReadFile(path); !bytes.Equal(got, want) {
-			t.Errorf("pkg/web/%s is out of date: run go test ./pkg/internal/publish/frontend -update", file.name)
+			t.Errorf("pkg/internal/viewer/web/%s is out of date: run go test ./pkg/internal/viewer/frontend -update", file.name)
 		}
 	}
 }
@@ -149,14 +149,14 @@ func TestTheLabsExtensionIsCurrent(t *testing.T) {
 		}
 	}
 	if got, _ := os.ReadFile(path); !bytes.Equal(got, want) {
-		t.Errorf("%s is out of date: run go test ./pkg/internal/publish/frontend -update", layout.LabExtension)
+		t.Errorf("%s is out of date: run go test ./pkg/internal/viewer/frontend -update", layout.LabExtension)
 	}
 }
 
 // The type check can only notice a broken override if it sees the JupyterLab that set-up installs.
 func TestTypesAreThoseOfTheInstalledJupyter(t *testing.T) {
 	var tools struct{ DevDependencies map[string]string }
-	data, err := os.ReadFile(filepath.Join(root, "pkg/web/package.json"))
+	data, err := os.ReadFile(filepath.Join(root, "pkg/internal/viewer/web/package.json"))
 	if err == nil {
 		err = json.Unmarshal(data, &tools)
 	}
@@ -173,7 +173,7 @@ func TestTypesAreThoseOfTheInstalledJupyter(t *testing.T) {
 			t.Fatalf("requirements.txt does not pin %s", python)
 		}
 		if types := tools.DevDependencies[npm]; !strings.HasPrefix(types, string(pinned[1])) {
-			t.Errorf("requirements.txt has %s %sx, but pkg/web/package.json has %s %s: upgrade the types too", python, pinned[1], npm, types)
+			t.Errorf("requirements.txt has %s %sx, but pkg/internal/viewer/web/package.json has %s %s: upgrade the types too", python, pinned[1], npm, types)
 		}
 	}
 }

@@ -10,7 +10,7 @@ const VerdictMIME = "application/vnd.faultline.verdict+json"
 // SolutionMIME marks the offer of our solution after a verdict. Its text is the solution's path in the course.
 const SolutionMIME = "application/vnd.faultline.solution"
 
-// Verdict is what a card says, for programs. pkg/web/src/host.d.ts mirrors it.
+// Verdict is what a card says, for programs. pkg/internal/viewer/web/src/host.d.ts mirrors it.
 type Verdict struct {
 	Checks []Check `json:"checks"` // empty if the checks could not run
 }

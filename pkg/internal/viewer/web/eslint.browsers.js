@@ -2,7 +2,7 @@
 // It covers what esbuild cannot rewrite: globals, methods, properties and regular expressions.
 
 import data from "@mdn/browser-compat-data" with { type: "json" };
-import oldest from "../internal/publish/frontend/oldest.json" with { type: "json" };
+import oldest from "../frontend/oldest.json" with { type: "json" };
 
 /** Returns the supported browsers that lack a feature of MDN's data. @type {(feature: any) => string[]} */
 const lacking = (feature) =>

@@ -11,7 +11,7 @@ const createsElements = ["createElement", "createElementNS"].map((property) => (
 
 // Styles may use what all browsers had by 2022, and these features.
 const newerStyles = {
-  allowAtRules: ["container"], // the bundler adds a fallback (pkg/internal/publish/frontend/fallbacks.go)
+  allowAtRules: ["container"], // the bundler adds a fallback (pkg/internal/viewer/frontend/fallbacks.go)
   allowFunctions: ["color-mix", "light-dark", "fit-content"], // likewise, except the last, which is old in grids
   allowUnits: ["cqw"], // the bundler adds a fallback
   allowSelectors: [

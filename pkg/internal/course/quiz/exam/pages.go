@@ -8,7 +8,7 @@ import (
 	"io"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
 )
 
 //go:embed pages.html

@@ -1,5 +1,5 @@
 // Command wasm runs the kernels of all notebooks of a page. Its other half is
-// pkg/web/src/hosts/site/kernels.js, which offers the object "host".
+// pkg/internal/viewer/web/src/hosts/site/kernels.js, which offers the object "host".
 package main
 
 import (
@@ -10,7 +10,7 @@ import (
 	"fmt"
 	"syscall/js"
 
-	"github.com/faultline-go/faultline/pkg/site/kernel"
+	"github.com/faultline-go/faultline/pkg/internal/site/kernel"
 )
 
 var host = js.Global().Get("host")

@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/term"
 
-	"github.com/faultline-go/faultline/pkg/internal/command/terminal"
+	"github.com/faultline-go/faultline/pkg/internal/text/terminal"
 )
 
 // Editor reads lines from a terminal, with line editing and a history. Output that goes

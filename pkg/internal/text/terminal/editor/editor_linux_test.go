@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/command/terminal"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/pty"
+	"github.com/faultline-go/faultline/pkg/internal/text/terminal"
 )
 
 func TestEditor(t *testing.T) {

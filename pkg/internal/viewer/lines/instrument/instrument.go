@@ -15,7 +15,7 @@ import (
 )
 
 // Package is the import path of the probes.
-const Package = "github.com/faultline-go/faultline/pkg/program/lineprobe"
+const Package = "github.com/faultline-go/faultline/pkg/lab/linked/lineprobe"
 
 const alias = "faultlineProbe"
 

@@ -1,4 +1,4 @@
-// What the bundler (pkg/internal/publish/frontend), JupyterLab, VS Code and Go's wasm_exec.js provide.
+// What the bundler (pkg/internal/viewer/frontend), JupyterLab, VS Code and Go's wasm_exec.js provide.
 
 /** Go's support for WebAssembly, from the Go installation. It defines the class Go. */
 declare module "go:wasm_exec.js" {}
@@ -39,7 +39,7 @@ declare class Go {
   _resume(): void;
 }
 
-/** One version of a site, as pkg/internal/publish/offline describes it. */
+/** One version of a site, as pkg/internal/site/offline describes it. */
 interface Manifest {
   version: string;
   bytes: number;

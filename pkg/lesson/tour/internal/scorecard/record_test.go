@@ -8,13 +8,13 @@ import (
 	"os"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/parallel"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/system/parallel"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 var update = flag.Bool("update", false, "measure every design, and rewrite records.json")
 
-const howToUpdate = "run go test ./pkg/internal/scorecard -run RecordsAreCurrent -update -timeout 0"
+const howToUpdate = "run go test ./pkg/lesson/tour/internal/scorecard -run RecordsAreCurrent -update -timeout 0"
 
 func recordOf(t *testing.T, d Design) record {
 	t.Helper()

@@ -78,7 +78,7 @@ const run = async ({ module, argv, env, memory, copies = 0, beside = 0, share })
   const { FAULTLINE_REPEAT: faultlineRepeat, ...variables } = env;
   mount(new Map(), print);
   Object.assign(globalThis, {
-    // for pkg/nb, pkg/experiment and pkg/internal/copies
+    // for pkg/nb, pkg/experiment and pkg/internal/system/copies
     faultlineShow: (/** @type {string} */ json) => print(displays, encoder.encode(json)),
     faultlineCopies: copies > 1 && { count: copies, beside, start, yield: yieldTo },
     faultlineReport: (/** @type {string} */ report) => postMessage({ report }),

@@ -12,7 +12,7 @@ import script from "script:./process.js";
  * @property {number} [copies] how many copies may share the runs of an experiment
  * @property {number} [beside] how many of them may help with a search, while the program works too
  * @property {string} [share] makes it the copy of an experiment; see pkg/experiment/workers_js.go
- * @typedef {{share: string, repeat: string}} Order see pkg/internal/copies
+ * @typedef {{share: string, repeat: string}} Order see pkg/internal/system/copies
  */
 
 // The worker's script is a part of this one, because a page that is opened as a file may not start a worker from another file.

@@ -1,5 +1,5 @@
 // A later part of the project keeps a copy of each earlier notebook's code in the metadata of one
-// cell. The command makes the same copy (pkg/internal/carry), and the kernel decides what of it is used.
+// cell. The command makes the same copy (pkg/lab/carry), and the kernel decides what of it is used.
 
 /** @import { StoredCell } from "./judged.js" */
 /** @typedef {{from: string, cells?: string[], missing?: boolean, kept?: boolean}} Copy */

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { carriedKey, copyIn, loses, lostParts, refreshed, withCopies } from "./carried.js";
 
 const cases = JSON.parse(
-  readFileSync(new URL("../../../../internal/carry/testdata/copies.json", import.meta.url), "utf8"),
+  readFileSync(new URL("../../../../../../lab/carry/testdata/copies.json", import.meta.url), "utf8"),
 );
 
 for (const { name, old, cells, want, needsBackup = false } of cases)

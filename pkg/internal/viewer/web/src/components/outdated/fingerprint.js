@@ -1,4 +1,4 @@
-// Sums up the code that a cell's outputs depend on, by the kernel's rule (pkg/program/view.go).
+// Sums up the code that a cell's outputs depend on, by the kernel's rule (pkg/lab/program/view.go).
 // It needs no kernel, so it also works for outputs that were saved with the notebook.
 
 import { declarations } from "./declarations.js";

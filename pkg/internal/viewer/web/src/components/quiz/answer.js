@@ -1,4 +1,4 @@
-// Reads the answers of a quiz. This file is the twin of pkg/internal/quiz/answer.go, and
+// Reads the answers of a quiz. This file is the twin of pkg/internal/course/quiz/answer.go, and
 // both are tested with the cases in that package's testdata/answers.json.
 
 /**

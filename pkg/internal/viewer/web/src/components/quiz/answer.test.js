@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import cases from "../../../../internal/quiz/testdata/answers.json" with { type: "json" };
+import cases from "../../../../../course/quiz/testdata/answers.json" with { type: "json" };
 import { answerIn, read } from "./answer.js";
 
 test("answers are read as Go reads them", () => {

@@ -6,7 +6,7 @@ import { withFields } from "./verdict.js";
 
 test("the answers of a quiz without IDs and metadata are found by their questions", () => {
   const published = JSON.parse(
-    readFileSync(new URL("../../../../../exercises/00a-quiz.ipynb", import.meta.url), "utf8"),
+    readFileSync(new URL("../../../../../../../exercises/00a-quiz.ipynb", import.meta.url), "utf8"),
   );
   const cells = published.cells.map((/** @type {Content} */ { source }) => ({ source, metadata: {} }));
   const fieldOf = (/** @type {Content} */ cell) => cell.metadata[fieldKey];

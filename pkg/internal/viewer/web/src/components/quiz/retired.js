@@ -1,5 +1,5 @@
 // The keys of the practice quizzes of earlier releases, whose questions are retired. They are
-// kept only to grade answers that browsers still store. See pkg/internal/quiz/retired.go.
+// kept only to grade answers that browsers still store. See pkg/internal/course/quiz/retired.go.
 
 /** @import { Field } from "./answer.js" */
 

@@ -1,5 +1,5 @@
 // Verdict and Start over for a quiz in the web version, which has no faultline command.
-// The functions work on notebooks in their file format. They mirror pkg/internal/quiz/mark.go.
+// The functions work on notebooks in their file format. They mirror pkg/internal/course/quiz/mark.go.
 
 import { html } from "../../dom.js";
 import { verdictType } from "../../outputs.js";

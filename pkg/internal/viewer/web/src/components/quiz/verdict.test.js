@@ -5,11 +5,11 @@ import { answerIn, isRight, read } from "./answer.js";
 import { questionsOf } from "./verdict.js";
 
 /** @param {string} path from the repository's root */
-const load = (path) => JSON.parse(readFileSync(new URL(`../../../../../${path}`, import.meta.url), "utf8"));
+const load = (path) => JSON.parse(readFileSync(new URL(`../../../../../../../${path}`, import.meta.url), "utf8"));
 
 for (const release of ["d25d40fa", "7caf8003"])
   test(`a practice quiz of ${release} is graded as that release graded it`, () => {
-    const old = `pkg/internal/quiz/testdata/${release}/00a-quiz`,
+    const old = `pkg/internal/course/quiz/testdata/${release}/00a-quiz`,
       mine = load(`${old}.ipynb.json`),
       published = load("exercises/00a-quiz.ipynb");
     const passed = questionsOf(mine, published).map((field) => {

@@ -28,7 +28,7 @@ test("other answers come in every order equally often, and in one order for one 
 
 test("in the tour, no position of an answer wins much more often than chance", () => {
   const { cells } = JSON.parse(
-    readFileSync(new URL("../../../../../notebooks/00-blockchain-tour.ipynb", import.meta.url), "utf8"),
+    readFileSync(new URL("../../../../../../../notebooks/00-blockchain-tour.ipynb", import.meta.url), "utf8"),
   );
   const bets = cells
     .flatMap(({ outputs = [] }) => outputs.filter(({ data }) => data?.[sceneType]))

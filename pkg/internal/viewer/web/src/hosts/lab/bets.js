@@ -1,5 +1,5 @@
 // Carries a reader's bets into the latest version of a notebook, by the rules of
-// pkg/internal/classroom/update/bets.go.
+// pkg/internal/course/update/bets.go.
 
 import { scenesOf } from "../../components/home/lessons.js";
 import { keepBet } from "../../components/scene/earlier.js";

@@ -1,5 +1,5 @@
 // Shows the kernel what the reader sees. Each request about a cell carries the notebook's present
-// text, from which the kernel builds that cell (pkg/program/view.go).
+// text, from which the kernel builds that cell (pkg/lab/program/view.go).
 
 import { isCodeCellModel } from "@jupyterlab/cells";
 import { carriedKey } from "../../components/exercise/carried.js";

@@ -1,5 +1,5 @@
 // Lists the bets on questions that a lesson no longer asks. An update has moved them into the
-// metadata of its last text (see pkg/internal/classroom/update/bets.go).
+// metadata of its last text (see pkg/internal/course/update/bets.go).
 
 import { listEarlierBets } from "../../components/scene/earlier.js";
 

@@ -1,4 +1,4 @@
-// The command that formats the selected cells as gofmt does. The kernel does the work (pkg/program/format.go).
+// The command that formats the selected cells as gofmt does. The kernel does the work (pkg/lab/program/format.go).
 
 import { ICommandPalette, Notification } from "@jupyterlab/apputils";
 import { INotebookTracker } from "@jupyterlab/notebook";

@@ -1,5 +1,5 @@
 // Adapts JupyterLab's commands. Whole plugins are hidden by the settings instead
-// (pkg/internal/setup/settings.go and pkg/site/jupyter-lite.json).
+// (pkg/lab/setup/settings.go and pkg/internal/site/jupyter-lite.json).
 
 import { Dialog, showDialog } from "@jupyterlab/apputils";
 import { PageConfig } from "@jupyterlab/coreutils";

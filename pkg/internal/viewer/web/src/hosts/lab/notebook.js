@@ -1,5 +1,5 @@
 // What the live outputs of one notebook know about its kernel: which cells it has
-// run, and how to ask it to run one's program again (pkg/internal/viewer/repeat).
+// run, and how to ask it to run one's program again (pkg/lab/repeat).
 
 import { CodeCell, isCodeCellModel } from "@jupyterlab/cells";
 import { NotebookActions } from "@jupyterlab/notebook";

@@ -1,7 +1,7 @@
 // The script that JupyterLab loads first. It leaves a container in _JUPYTERLAB, which JupyterLab
 // then asks for the modules "./mimeExtension" and "./extension".
 //
-// Our modules import JupyterLab's packages in the usual way. The bundler (pkg/internal/publish/frontend)
+// Our modules import JupyterLab's packages in the usual way. The bundler (pkg/internal/viewer/frontend)
 // turns those imports into uses of faultlineShared, so that they get the running instances.
 
 import "../../browser/check.js";

@@ -6,7 +6,7 @@ import { button, html } from "../../dom.js";
 
 /** @import { JupyterFrontEnd, JupyterFrontEndPlugin } from "@jupyterlab/application" */
 /** @import { Lesson } from "../../host.js" */
-/** @typedef {{pending?: Record<string, string>, problem?: string, lessons?: Lesson[], warmUp?: string}} State see pkg/internal/setup/background.go */
+/** @typedef {{pending?: Record<string, string>, problem?: string, lessons?: Lesson[], warmUp?: string}} State see pkg/lab/setup/background.go */
 
 /** @type {Promise<State>} The web version has no set-up, so this stays empty there. */
 let state = Promise.resolve({});

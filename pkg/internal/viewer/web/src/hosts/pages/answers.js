@@ -1,4 +1,4 @@
-// Downloads the outputs that pkg/internal/publish/prebuilt has computed for each combination of a cell's choices.
+// Downloads the outputs that pkg/internal/site/prebuilt has computed for each combination of a cell's choices.
 
 import { NoDecompressorError } from "../../browser/gzip.js";
 import { NotRun, replaced } from "../../errors.js";

@@ -1,4 +1,4 @@
-// Downloads the files that pkg/internal/publish/reader has compressed.
+// Downloads the files that pkg/internal/site/reader has compressed.
 
 import { decompressor } from "../../browser/gzip.js";
 

@@ -1,4 +1,4 @@
-// Runs the programs that pkg/internal/publish/prebuilt has built. A cell is named by the element that holds its outputs.
+// Runs the programs that pkg/internal/site/prebuilt has built. A cell is named by the element that holds its outputs.
 
 import { NoDecompressorError } from "../../browser/gzip.js";
 import { html } from "../../dom.js";

@@ -1,4 +1,4 @@
-// Reverses byColumns of pkg/site/archive.go, which makes compiled packages compress better.
+// Reverses byColumns of pkg/internal/site/archive.go, which makes compiled packages compress better.
 
 /**
  * Returns the original file, in the memory of the one given.

@@ -1,5 +1,5 @@
 // A course notebook that the student has changed hides the site's own, including later
-// corrections. This file detects that (see pkg/site/edition.go) and fetches the corrected one.
+// corrections. This file detects that (see pkg/internal/site/edition.go) and fetches the corrected one.
 
 import { NotebookPanel } from "@jupyterlab/notebook";
 import { withBets } from "../lab/bets.js";

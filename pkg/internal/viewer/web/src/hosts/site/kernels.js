@@ -1,4 +1,4 @@
-// The worker in which the kernels of all notebooks live (pkg/site/kernel/wasm).
+// The worker in which the kernels of all notebooks live (pkg/internal/site/kernel/wasm).
 // It downloads what they ask for, and compiles, links and runs their programs.
 
 import "go:wasm_exec.js";
@@ -116,7 +116,7 @@ const tool = async (name, args, files, signal) =>
 
 /** @type {(order: Order, signal: AbortSignal) => Promise<WebAssembly.Module>} */
 const build = async ({ cell, source, compiler, linker }, signal) => {
-  if (cell === (await index).First) return moduleOf("first"); // see pkg/site/first.go
+  if (cell === (await index).First) return moduleOf("first"); // see pkg/internal/site/first.go
   moduleOf("compile"); // the largest file starts first
   const compile = async () =>
     tool(
@@ -143,7 +143,7 @@ const keep = (source, module) => {
 };
 
 /**
- * The Machine of pkg/site/kernel.
+ * The Machine of pkg/internal/site/kernel.
  * @type {(order: Order, write: (fd: number, data: Bytes) => void, signal: AbortSignal) => Promise<number>}
  */
 const run = async (order, write, signal) => {

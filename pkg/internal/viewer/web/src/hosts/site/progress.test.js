@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import cases from "../../../../cli/testdata/progress.json" with { type: "json" };
+import cases from "../../../../../../cli/testdata/progress.json" with { type: "json" };
 import { hintsTaken, mergeHints, nextExercise, nextHints, pointsOf, withVerdict } from "./progress.js";
 
 const checkHints = { loss: "about loss", crash: "about crash" };

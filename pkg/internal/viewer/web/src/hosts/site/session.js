@@ -34,7 +34,7 @@ const host = () => {
   return worker;
 };
 
-/** Downloads the first program of the course (pkg/site/first.go), which then need not wait behind the compiler. */
+/** Downloads the first program of the course (pkg/internal/site/first.go), which then need not wait behind the compiler. */
 export const preloadFirst = () => host().postMessage({ preload: "first" });
 
 /** Resolves when no request is under way. */
@@ -47,7 +47,7 @@ export class Session {
 
   /**
    * Returns the reply. Ask for one thing at a time.
-   * @param {Content} request a Request of pkg/site/kernel
+   * @param {Content} request a Request of pkg/internal/site/kernel
    * @param {Publish} publish
    * @returns {Promise<Content>}
    */

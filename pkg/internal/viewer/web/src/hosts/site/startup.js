@@ -16,4 +16,4 @@ const explain = (problem) => {
 
 addEventListener("error", ({ message }) => explain(message));
 addEventListener("unhandledrejection", ({ reason }) => explain(reason));
-warnOnPhone(() => dispatchEvent(new Event("faultline-start"))); // see pkg/site/scripts.go
+warnOnPhone(() => dispatchEvent(new Event("faultline-start"))); // see pkg/internal/site/scripts.go

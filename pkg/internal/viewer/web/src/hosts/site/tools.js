@@ -1,5 +1,5 @@
 // Go's compiler and linker. They run in the kernels' worker, where the packages
-// are, one after the other in the same memory (see pkg/site/memory.go).
+// are, one after the other in the same memory (see pkg/internal/site/memory.go).
 
 import "go:wasm_exec.js";
 import { mount } from "../../wasm/files.js";

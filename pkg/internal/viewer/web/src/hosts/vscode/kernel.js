@@ -1,5 +1,5 @@
 // Repeats a cell's program through the Jupyter extension. Its stable API only executes code, so
-// the request travels as a command of our kernel (pkg/jupyter/gonb/repeat.go.txt).
+// the request travels as a command of our kernel (pkg/lab/jupyter/gonb/repeat.go.txt).
 
 import { CancellationTokenSource, extensions, workspace } from "vscode";
 import { messageOf } from "../../errors.js";

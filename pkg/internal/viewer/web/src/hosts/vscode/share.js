@@ -1,6 +1,6 @@
 // Shows the kernel the present text of each open notebook. The Jupyter extension lets nobody add to
 // its requests, so the text goes into a file that the kernel finds by the address of the cell
-// (pkg/jupyter/gonb/notebook.go.txt). The file is written before the next cell can be sent.
+// (pkg/lab/jupyter/gonb/notebook.go.txt). The file is written before the next cell can be sent.
 
 import { createHash } from "node:crypto";
 import { mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";

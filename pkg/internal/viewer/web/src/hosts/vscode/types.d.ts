@@ -14,7 +14,7 @@ export type CellState = {
   hasRun: boolean;
 };
 
-/** The kernel's reply to a repeat, which pkg/internal/viewer/repeat defines. */
+/** The kernel's reply to a repeat, which pkg/lab/repeat defines. */
 export type KernelReply = Reply & { status: "ok" | "error" | "aborted" | "missing"; evalue?: string };
 
 /** What a notebook's page can ask of the extension host. */
