@@ -141,13 +141,13 @@ func whyUnused(m feedback.Mark, plan coursefile.Course) string {
 }
 
 // asRules returns the lines that give points.
-func asRules(marks feedback.Marks) (rules []grading.Mark) {
+func asRules(marks feedback.Marks) (given []grading.Mark) {
 	for _, m := range marks {
 		if m.Points != nil {
-			rules = append(rules, grading.Mark{Name: m.Student, Exercise: m.Exercise, Points: float64(*m.Points) + m.Fraction, Relative: m.Relative, Excused: m.Excused})
+			given = append(given, grading.Mark{Name: m.Student, Exercise: m.Exercise, Points: float64(*m.Points) + m.Fraction, Relative: m.Relative, Excused: m.Excused})
 		}
 	}
-	return rules
+	return given
 }
 
 func givesSomething(m feedback.Mark) bool { return m.Points != nil || m.Comment != "" }
