@@ -5,11 +5,11 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
-	"github.com/faultline-go/faultline/pkg/internal/viewer/figure"
+	hues "github.com/faultline-go/faultline/pkg/internal/viewer/palette"
 )
 
 // drawFigure draws a server or a person in a square that reaches r from its centre.
-func drawFigure(c draw.Canvas, f figure.Figure, at draw.Point, r draw.Length) {
+func drawFigure(c draw.Canvas, f hues.Figure, at draw.Point, r draw.Length) {
 	for _, part := range f.Parts() {
 		path := figurePath(part.Path, at, r/25)
 		if part.Fill != 0 {

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
-	"github.com/faultline-go/faultline/pkg/internal/viewer/figure"
+	hues "github.com/faultline-go/faultline/pkg/internal/viewer/palette"
 )
 
 func (m *mesh) wanted() draw.Length {
@@ -36,7 +36,7 @@ func (m *mesh) legend() (list []entry) {
 	if len(m.Down) > 0 {
 		list = append(list, entry{"crashed", func(c draw.Canvas, box draw.Rectangle) {
 			if m.hasFigures() {
-				drawFigure(c, figure.Figure{Crashed: true}, box.Center(), 6)
+				drawFigure(c, hues.Figure{Crashed: true}, box.Center(), 6)
 				return
 			}
 			m.drawNode(c, box.Center(), 5, -1, true)

@@ -52,11 +52,11 @@ func noteAddedInHandout(w io.Writer) {
 }
 
 // noteAddedInGrades names the added exercises that have reports although nobody asked for them.
-func noteAddedInGrades(w io.Writer, book *gradebook.Book, reports []grade.Report) {
+func noteAddedInGrades(w io.Writer, book *gradebook.Book, reports []verdict.Report) {
 	named := slices.Concat(book.Asked, book.Course.Names())
 	var found []string
 	for _, number := range addedExercises() {
-		if slices.ContainsFunc(reports, func(r grade.Report) bool {
+		if slices.ContainsFunc(reports, func(r verdict.Report) bool {
 			return strings.HasPrefix(r.Exercise, number+"-") && !slices.Contains(named, r.Exercise)
 		}) {
 			found = append(found, number)

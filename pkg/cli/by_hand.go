@@ -24,7 +24,7 @@ func (f gradeFlags) handPath(plan coursefile.Course) string {
 	case plan.ByHand.Text != "":
 		return plan.ByHand.Text
 	case f.feedback != "":
-		return filepath.Join(f.feedback, feedback.MarksFile)
+		return filepath.Join(f.feedback, report.MarksFile)
 	}
 	return ""
 }
@@ -32,19 +32,19 @@ func (f gradeFlags) handPath(plan coursefile.Course) string {
 // readByHand reads the points by hand. They come from --by-hand, from the course file's table,
 // from the folder of --feedback, and from the files that earlier runs have used for these
 // submissions, so that no flag undoes an appeal by being given or left out.
-func (f gradeFlags) readByHand(h jupyter.Home, plan coursefile.Course, submissions []string, stderr io.Writer) (files []pipeline.HandFile, err error) {
+func (f gradeFlags) readByHand(h jupyter.Home, plan coursefile.Course, submissions []string, stderr io.Writer) (files []grading.HandFile, err error) {
 	if f.byHand == none || f.seed != 0 {
 		return nil, nil
 	}
 	add := func(path string, remembered bool) {
-		if path != "" && !slices.ContainsFunc(files, func(other pipeline.HandFile) bool { return folder.Absolute(other.Path) == folder.Absolute(path) }) {
-			files = append(files, pipeline.HandFile{Path: path, Remembered: remembered})
+		if path != "" && !slices.ContainsFunc(files, func(other grading.HandFile) bool { return folder.Absolute(other.Path) == folder.Absolute(path) }) {
+			files = append(files, grading.HandFile{Path: path, Remembered: remembered})
 		}
 	}
 	add(f.handPath(plan), false)
 	add(plan.ByHand.Text, false)
 	if f.feedback != "" {
-		add(filepath.Join(f.feedback, feedback.MarksFile), false)
+		add(filepath.Join(f.feedback, report.MarksFile), false)
 	}
 	for _, path := range readHandMemory(h).usedFor(submissions) {
 		add(fromHere(path), true)
@@ -58,7 +58,7 @@ func (f gradeFlags) readByHand(h jupyter.Home, plan coursefile.Course, submissio
 		default:
 			fmt.Fprintf(stderr, "no points by hand are read from %s, because there is no such file\n", file.Path)
 		}
-		if files[i].Marks, err = feedback.ReadMarks(file.Path, slices.Concat(gradable, plan.Added)); err != nil {
+		if files[i].Marks, err = report.ReadMarks(file.Path, slices.Concat(gradable, plan.Added)); err != nil {
 			return nil, err
 		}
 	}

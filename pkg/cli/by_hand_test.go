@@ -28,13 +28,13 @@ func (o office) byHand(f gradeFlags, courseTable, submissions string) (points []
 		}
 	}
 	h, plan, paths := jupyter.Home{Root: o.dir}, coursefile.Course{ByHand: coursefile.Value{Text: courseTable}}, []string{o.path(submissions)}
-	run, err := pipeline.Open(pipeline.Request{Exercises: gradable, Course: plan, WholeClass: true})
+	run, err := grading.Open(grading.Request{Exercises: gradable, Course: plan, WholeClass: true})
 	must(err)
-	var reports []grade.Report
+	var reports []verdict.Report
 	for _, name := range []string{"a", "b", "c"} {
-		from := grade.Submission{Student: name}
+		from := verdict.Submission{Student: name}
 		from.Origin.Student = name
-		reports = append(reports, grade.Report{Submission: name, Student: name, Exercise: "04b-lamport-clock", Score: 14, MaxScore: 20, From: from})
+		reports = append(reports, verdict.Report{Submission: name, Student: name, Exercise: "04b-lamport-clock", Score: 14, MaxScore: 20, From: from})
 	}
 	must(run.Read(reports))
 	var out bytes.Buffer

@@ -17,7 +17,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
 	"github.com/faultline-go/faultline/pkg/internal/grading/coursefile"
 	"github.com/faultline-go/faultline/pkg/internal/grading/folder"
-	"github.com/faultline-go/faultline/pkg/internal/grading/pin"
 	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 )
 
@@ -103,7 +102,7 @@ func createClass(out io.Writer, h jupyter.Home, dir folder.Folder, plan string) 
 	if err != nil {
 		return err
 	}
-	version, err := pin.Running(h.Root).Line()
+	version, err := coursefile.RunningProgram(h.Root).Line()
 	if err != nil {
 		return err
 	}

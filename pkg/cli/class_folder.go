@@ -21,13 +21,11 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/course/added"
 	"github.com/faultline-go/faultline/pkg/internal/course/handout"
-	"github.com/faultline-go/faultline/pkg/internal/course/leak"
 	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
 	"github.com/faultline-go/faultline/pkg/internal/grading/coursefile"
 	"github.com/faultline-go/faultline/pkg/internal/grading/folder"
 	"github.com/faultline-go/faultline/pkg/internal/grading/material"
-	"github.com/faultline-go/faultline/pkg/internal/grading/pin"
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
 	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
 	"github.com/faultline-go/faultline/pkg/internal/source/bundle"
@@ -68,7 +66,7 @@ func (f releaseFlags) handOut(cmd *cobra.Command, h jupyter.Home, here progress)
 		fmt.Fprintf(out, "%s is up to date\n", f.students)
 	}
 	if f.plan.Path != "" && f.plan.Version.Text == "" {
-		line, err := pin.Running(h.Root).Line()
+		line, err := coursefile.RunningProgram(h.Root).Line()
 		if err != nil {
 			return err
 		}
@@ -81,7 +79,7 @@ func (f releaseFlags) handOut(cmd *cobra.Command, h jupyter.Home, here progress)
 type handOutResult struct {
 	Created, Updated bool
 	// Notices are about each exercise and file that was left out or not updated.
-	Notices grading.Notices
+	Notices rules.Notices
 	// Warnings are those of the Notices that are about what the class gets or does not get, and
 	// about changes that affect the notebooks which it has.
 	Warnings []string
@@ -144,7 +142,7 @@ func (c classFolder) write(ctx context.Context, dir string) (result handOutResul
 		result.Warnings = append(result.Warnings, warning)
 	}
 	for _, name := range altered {
-		if data, _ := os.ReadFile(filepath.Join(dir, name)); leak.HasMarker(string(data)) { // Altered has read it
+		if data, _ := os.ReadFile(filepath.Join(dir, name)); handout.HasMarker(string(data)) { // Altered has read it
 			result.Notices.Decide("%s has a solution: remove it, and run this again before you hand the folder out", sandbox.Shown(filepath.Join(dir, name)))
 		}
 	}
@@ -204,7 +202,7 @@ func (c classFolder) build(ctx context.Context, dir, previous string) (result ha
 
 // keepEarlier replaces, in both lists, each chosen exercise that has a problem by the version in
 // the previous hand-out, with the points that it has there. The problem thus holds up nothing else.
-func (c classFolder) keepEarlier(previous string, chosen, all []*exercise.Exercise) (notices grading.Notices) {
+func (c classFolder) keepEarlier(previous string, chosen, all []*exercise.Exercise) (notices rules.Notices) {
 	for _, own := range c.own.Own {
 		if own.Problem == nil || !slices.Contains(chosen, own.Exercise) {
 			continue

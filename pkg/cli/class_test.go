@@ -87,11 +87,11 @@ func TestCommandsThatNeedAClone(t *testing.T) {
 		o.has(said, "needs a clone", "git clone https://")
 	}
 	o.write("exercises/.original/04b-lamport-clock.ipynb", o.read(o.path("exercises/04b-lamport-clock.ipynb")))
-	run, err := pipeline.Open(pipeline.Request{Exercises: gradable})
+	run, err := grading.Open(grading.Request{Exercises: gradable})
 	if err != nil {
 		t.Fatal(err)
 	}
-	run.Reports = []grade.Report{{Student: "a", Exercise: "04b-lamport-clock"}}
+	run.Reports = []verdict.Report{{Student: "a", Exercise: "04b-lamport-clock"}}
 	var said bytes.Buffer
 	if err := cmp.Or(openPages("pages"), writePages(t.Context(), &said, "pages", "by-hand.csv", run)); err != nil {
 		t.Fatal(err)
@@ -116,8 +116,8 @@ func TestRightVersionsAreCompared(t *testing.T) {
 	if err := n.Write(o.path("04b.ipynb")); err != nil {
 		t.Fatal(err)
 	}
-	reports := []grade.Report{{Student: "a", Exercise: "04b-lamport-clock", From: grade.Submission{Student: "a", Path: o.path("04b.ipynb")}}}
-	run, err := pipeline.Open(pipeline.Request{Exercises: gradable})
+	reports := []verdict.Report{{Student: "a", Exercise: "04b-lamport-clock", From: verdict.Submission{Student: "a", Path: o.path("04b.ipynb")}}}
+	run, err := grading.Open(grading.Request{Exercises: gradable})
 	if err == nil {
 		err = cmp.Or(run.Read(reports), run.GiveByHand(nil))
 	}

@@ -112,7 +112,7 @@ func clusterProgram(w work, role string, nodes int, stderr io.Writer) ([][]byte,
 	for _, note := range partNotes(n) {
 		fmt.Fprintf(stderr, "%s: %s\n", fromHere(w.path), sandbox.Shown(note))
 	}
-	source, err := grade.Extract(n, &e)
+	source, err := verdict.Extract(n, &e)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", w.path, err)
 	}

@@ -30,7 +30,7 @@ func nodeNotebook(t *testing.T, v version.Version) (path string) {
 		t.Fatal(err)
 	}
 	refreshCopies(n, "../../solutions")
-	source, err := grade.Extract(n, fullnode.Exercise)
+	source, err := verdict.Extract(n, fullnode.Exercise)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/course/leak"
+	"github.com/faultline-go/faultline/pkg/internal/course/handout"
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
@@ -22,7 +22,7 @@ import (
 const solutionOffer = "Compare your code with our solution in %s"
 
 // offerSolution names our solution once a student's own notebook has full marks, if the folder has it.
-func offerSolution(w io.Writer, h jupyter.Home, r grade.Report) {
+func offerSolution(w io.Writer, h jupyter.Home, r verdict.Report) {
 	path := solutionOf(h, r.Exercise)
 	if !r.Full() || !isOwn(h, workPaths(h), r) || path == "" {
 		return
@@ -49,6 +49,6 @@ func solutionOf(h jupyter.Home, name string) string {
 func isSolution(path string) bool {
 	n, err := notebook.Read(path)
 	return err == nil && slices.ContainsFunc(n.CodeCells(), func(c *notebook.Cell) bool {
-		return slices.ContainsFunc(strings.Split(c.Source, "\n"), leak.Marker.MatchString)
+		return slices.ContainsFunc(strings.Split(c.Source, "\n"), handout.SolutionMarker.MatchString)
 	})
 }

@@ -18,7 +18,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
 	"github.com/faultline-go/faultline/pkg/internal/grading/coursefile"
 	"github.com/faultline-go/faultline/pkg/internal/grading/material"
-	"github.com/faultline-go/faultline/pkg/internal/grading/pin"
 	"github.com/faultline-go/faultline/pkg/internal/system/convert"
 	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 )
@@ -90,7 +89,7 @@ func openCourse(h jupyter.Home, path string, stderr io.Writer) (c classCourse, d
 	if c, done, err = openCourseOfAnyVersion(h, path, stderr); err != nil || c.plan.Version.Text == "" {
 		return c, done, err
 	}
-	if err := pin.Running(h.Root).Check(c.plan.Version.Text); err != nil {
+	if err := coursefile.RunningProgram(h.Root).Check(c.plan.Version.Text); err != nil {
 		return c, done, c.plan.Errorf(c.plan.Version.Line, "%w", err)
 	}
 	return c, done, nil

@@ -14,7 +14,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"github.com/faultline-go/faultline/pkg/internal/course/manual"
+	"github.com/faultline-go/faultline/pkg/internal/course/handout"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/committed"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -30,11 +30,11 @@ func TestDocsLinks(t *testing.T) {
 
 func TestDocsDeadLinkIsNoticed(t *testing.T) {
 	got := linkProblems(t, fstest.MapFS{
-		"README.md":   {Data: []byte("[manual](docs/README.md) [lost](docs/a/c.md) ![picture](gone.png)")},
-		manual.Index:  {Data: []byte("[a](a/a.md#what-gos-for)")},
-		"docs/a/a.md": {Data: []byte("# What `Go`'s for\n[b](b.md#nothing)")},
-		"docs/a/b.md": {},
-		"docs/a/c.md": {},
+		"README.md":         {Data: []byte("[manual](docs/README.md) [lost](docs/a/c.md) ![picture](gone.png)")},
+		handout.ManualIndex: {Data: []byte("[a](a/a.md#what-gos-for)")},
+		"docs/a/a.md":       {Data: []byte("# What `Go`'s for\n[b](b.md#nothing)")},
+		"docs/a/b.md":       {},
+		"docs/a/c.md":       {},
 	})
 	want := []string{
 		"README.md links to gone.png, which does not exist",
@@ -57,21 +57,21 @@ func linkProblems(t *testing.T, files fs.FS) (problems []string) {
 	}
 	pages, _ := fs.Glob(files, "docs/*/*.md") // the pattern is valid
 	targets := map[string][]string{}
-	for _, page := range append([]string{"README.md", manual.Index}, pages...) {
-		for _, link := range manual.Links(page, read(page)) {
+	for _, page := range append([]string{"README.md", handout.ManualIndex}, pages...) {
+		for _, link := range handout.Links(page, read(page)) {
 			targets[page] = append(targets[page], link.Path)
-			isNamed := func(heading string) bool { return manual.Anchor(heading) == link.Anchor }
+			isNamed := func(heading string) bool { return handout.Anchor(heading) == link.Anchor }
 			if _, err := fs.Stat(files, link.Path); err != nil {
 				problems = append(problems, fmt.Sprintf("%s links to %s, which does not exist", page, link.Path))
-			} else if link.Anchor != "" && !slices.ContainsFunc(manual.Headings(read(link.Path)), isNamed) {
+			} else if link.Anchor != "" && !slices.ContainsFunc(handout.Headings(read(link.Path)), isNamed) {
 				problems = append(problems, fmt.Sprintf("%s links to the heading #%s, which %s does not have", page, link.Anchor, link.Path))
 			}
 		}
 	}
-	if !slices.Contains(targets["README.md"], manual.Index) {
-		problems = append(problems, "README.md does not link to "+manual.Index)
+	if !slices.Contains(targets["README.md"], handout.ManualIndex) {
+		problems = append(problems, "README.md does not link to "+handout.ManualIndex)
 	}
-	reached := []string{manual.Index}
+	reached := []string{handout.ManualIndex}
 	for i := 0; i < len(reached); i++ {
 		for _, target := range targets[reached[i]] {
 			if slices.Contains(pages, target) && !slices.Contains(reached, target) {
@@ -81,7 +81,7 @@ func linkProblems(t *testing.T, files fs.FS) (problems []string) {
 	}
 	for _, page := range pages {
 		if !slices.Contains(reached, page) {
-			problems = append(problems, page+" cannot be reached from "+manual.Index)
+			problems = append(problems, page+" cannot be reached from "+handout.ManualIndex)
 		}
 	}
 	return problems

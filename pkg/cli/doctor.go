@@ -132,7 +132,7 @@ func tryCompletion(ctx context.Context, h jupyter.Home) error {
 
 // tryGrading judges an exercise that nobody has begun: any verdict will do.
 func tryGrading(ctx context.Context, h jupyter.Home) error {
-	grader, err := grade.Open(ctx, h.Root, course.Exercises)
+	grader, err := verdict.Open(ctx, h.Root, course.Exercises)
 	if err != nil {
 		return err
 	}
@@ -144,7 +144,7 @@ func tryGrading(ctx context.Context, h jupyter.Home) error {
 	if len(paths) == 0 {
 		return fmt.Errorf("%s has no exercises", filepath.Join(h.Root, layout.BlankIn(h.Root)))
 	}
-	reports, err := grader.Grade(ctx, []grade.Submission{{Path: filepath.Join(h.Root, paths[0])}})
+	reports, err := grader.Grade(ctx, []verdict.Submission{{Path: filepath.Join(h.Root, paths[0])}})
 	if err == nil && reports[0].Error != "" {
 		err = errors.New(reports[0].Error)
 	}

@@ -15,7 +15,7 @@ import (
 	"testing/fstest"
 
 	"github.com/faultline-go/faultline/pkg/course"
-	"github.com/faultline-go/faultline/pkg/internal/course/leak"
+	"github.com/faultline-go/faultline/pkg/internal/course/handout"
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
 	"github.com/faultline-go/faultline/pkg/internal/source/bundle"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
@@ -105,7 +105,7 @@ func TestEmbeddedSources(t *testing.T) {
 
 func noSolutionIn(t *testing.T, what string, files fs.FS) {
 	t.Helper()
-	found, err := leak.Find(clone, files)
+	found, err := handout.FindLeaks(clone, files)
 	if err != nil || len(found) > 0 {
 		t.Errorf("%s gives away solutions (%v):\n%s", what, err, strings.Join(found, "\n"))
 	}

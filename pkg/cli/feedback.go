@@ -22,7 +22,7 @@ func openPages(dir string) error {
 	if dir == "" {
 		return nil
 	}
-	if err := os.MkdirAll(filepath.Join(dir, feedback.Students), 0o755); err != nil {
+	if err := os.MkdirAll(filepath.Join(dir, report.Students), 0o755); err != nil {
 		return fmt.Errorf("--feedback needs a writable folder: %w", err)
 	}
 	return nil
@@ -30,7 +30,7 @@ func openPages(dir string) error {
 
 // writePages writes the pages for the students and the class.
 // It creates the table of points by hand at marksPath, unless there is one.
-func writePages(ctx context.Context, out io.Writer, dir, marksPath string, run *pipeline.Run) error {
+func writePages(ctx context.Context, out io.Writer, dir, marksPath string, run *grading.Run) error {
 	root, err := findClone(ctx, out)
 	if err != nil {
 		return err
@@ -59,7 +59,7 @@ func writePages(ctx context.Context, out io.Writer, dir, marksPath string, run *
 		}
 	}
 	fmt.Fprintf(out, "feedback: %s is for you, %s has a page for each student\n",
-		filepath.Join(dir, feedback.ClassPage), filepath.Join(dir, feedback.Students))
+		filepath.Join(dir, report.ClassPage), filepath.Join(dir, report.Students))
 	for _, f := range pages.Archives {
 		fmt.Fprintf(out, "feedback: give %s to Moodle with \"Upload multiple feedback files in a zip\"\n", filepath.Join(dir, f.Path))
 	}
@@ -71,11 +71,11 @@ func writePages(ctx context.Context, out io.Writer, dir, marksPath string, run *
 
 // stalePages returns the students' pages and Moodle's archives in a folder that are not among
 // the current ones. They are not removed, because a run may cover only a part of the class.
-func stalePages(dir string, current []feedback.File) (stale []string) {
-	for _, pattern := range []string{feedback.Students + "/*.html", "moodle-feedback*.zip"} {
+func stalePages(dir string, current []report.File) (stale []string) {
+	for _, pattern := range []string{report.Students + "/*.html", "moodle-feedback*.zip"} {
 		found, _ := fs.Glob(os.DirFS(dir), pattern) // the patterns are valid
 		for _, name := range found {
-			if !slices.ContainsFunc(current, func(f feedback.File) bool { return f.Path == name }) {
+			if !slices.ContainsFunc(current, func(f report.File) bool { return f.Path == name }) {
 				stale = append(stale, filepath.Join(dir, filepath.FromSlash(name)))
 			}
 		}

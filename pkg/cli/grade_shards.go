@@ -28,7 +28,7 @@ func (f gradeFlags) checkSplit() error {
 
 // gradeShard writes the verdicts of one shard. It succeeds even if students lack points, since
 // a scheduler takes any other exit code for a failure.
-func (f gradeFlags) gradeShard(cmd *cobra.Command, run *pipeline.Run, paths []string) error {
+func (f gradeFlags) gradeShard(cmd *cobra.Command, run *grading.Run, paths []string) error {
 	if _, err := f.shard.resolve(); err != nil { // before a large class is read
 		return err
 	}
@@ -42,9 +42,9 @@ func (f gradeFlags) gradeShard(cmd *cobra.Command, run *pipeline.Run, paths []st
 		return interrupted(ctx, err)
 	}
 	return f.writeShard(cmd, work, f.out, func(s shard.Shard) (any, error) {
-		own := pipeline.Share(s, submissions, hashes)
+		own := grading.Share(s, submissions, hashes)
 		fmt.Fprintf(stderr, "shard %v grades %d of %d submissions\n", s, len(own), len(submissions))
-		box, done, err := onTerminal(ctx, stderr, pipeline.Sandbox{Secret: f.secret})
+		box, done, err := onTerminal(ctx, stderr, grading.Sandbox{Secret: f.secret})
 		defer done()
 		if err != nil {
 			return nil, err
@@ -54,13 +54,13 @@ func (f gradeFlags) gradeShard(cmd *cobra.Command, run *pipeline.Run, paths []st
 }
 
 // mergeVerdicts judges the submissions with the files of --merge.
-func (f gradeFlags) mergeVerdicts(cmd *cobra.Command, run *pipeline.Run, submissions []grade.Submission) ([]grade.Report, error) {
+func (f gradeFlags) mergeVerdicts(cmd *cobra.Command, run *grading.Run, submissions []verdict.Submission) ([]verdict.Report, error) {
 	ctx := cmd.Context()
 	work, _, err := run.Work(ctx, f.secret, submissions)
 	if err != nil {
 		return nil, interrupted(ctx, err)
 	}
-	verdicts, err := mergeShards[string, pipeline.Verdict](cmd, f.splitFlags, work)
+	verdicts, err := mergeShards[string, grading.Verdict](cmd, f.splitFlags, work)
 	if err != nil {
 		return nil, err
 	}
@@ -68,6 +68,6 @@ func (f gradeFlags) mergeVerdicts(cmd *cobra.Command, run *pipeline.Run, submiss
 	if err != nil {
 		return nil, err
 	}
-	reports, err := pipeline.Sandbox{Root: root, Secret: f.secret}.Merge(ctx, run.Book.Class.Exercises, submissions, verdicts)
+	reports, err := grading.Sandbox{Root: root, Secret: f.secret}.Merge(ctx, run.Book.Class.Exercises, submissions, verdicts)
 	return reports, interrupted(ctx, err)
 }

@@ -54,7 +54,7 @@ func (memory handMemory) usedFor(submissions []string) (files []string) {
 
 // rememberByHand records the files that this run has used. It forgets only the files that no
 // longer exist, because submissions may have moved.
-func (f gradeFlags) rememberByHand(h jupyter.Home, plan coursefile.Course, files []pipeline.HandFile, submissions []string) error {
+func (f gradeFlags) rememberByHand(h jupyter.Home, plan coursefile.Course, files []grading.HandFile, submissions []string) error {
 	if len(files) == 0 {
 		return nil
 	}
@@ -88,7 +88,7 @@ func (f gradeFlags) rememberByHand(h jupyter.Home, plan coursefile.Course, files
 
 // warnOfOtherTables names the remembered files that this run has not read, although they give
 // points for its grades. They are not used, because they may be those of another class.
-func (f gradeFlags) warnOfOtherTables(w io.Writer, h jupyter.Home, files []pipeline.HandFile, run *pipeline.Run) {
+func (f gradeFlags) warnOfOtherTables(w io.Writer, h jupyter.Home, files []grading.HandFile, run *grading.Run) {
 	if !f.forClass() || f.byHand == none || f.seed != 0 {
 		return
 	}
@@ -96,10 +96,10 @@ func (f gradeFlags) warnOfOtherTables(w io.Writer, h jupyter.Home, files []pipel
 	slices.Sort(paths)
 	known := slices.Concat(gradable, run.Book.Course.Added)
 	for _, path := range slices.Compact(paths) {
-		if slices.ContainsFunc(files, func(file pipeline.HandFile) bool { return folder.Absolute(file.Path) == path }) {
+		if slices.ContainsFunc(files, func(file grading.HandFile) bool { return folder.Absolute(file.Path) == path }) {
 			continue
 		}
-		marks, _ := feedback.ReadMarks(path, known) // a run that uses the file reports its mistakes
+		marks, _ := report.ReadMarks(path, known) // a run that uses the file reports its mistakes
 		if fitting := run.Omitted(marks); fitting > 0 {
 			fmt.Fprintf(w, "%[1]s is not used, although an earlier run used it and it has points by hand for %[2]s of this run: add --by-hand %[1]s if they should count, or else rename the file\n",
 				fromHere(path), wording.Count(fitting, "grade"))

@@ -17,7 +17,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 	"github.com/faultline-go/faultline/pkg/lab/program"
-	"github.com/faultline-go/faultline/pkg/lab/recognise"
 )
 
 // fewestPoints returns the smallest total at which each check of an exercise is still worth a point.
@@ -48,7 +47,7 @@ func (o office) recognises(n *notebook.Notebook, name string) {
 	for _, c := range n.Cells {
 		g, _ := c.Grading()
 		isCheck := g != nil && g.Grade && !g.Solution
-		if recognise.HasCheck(c.Source) != isCheck {
+		if notebook.HasCheck(c.Source) != isCheck {
 			o.Errorf("%s: this cell is a check: %t, but its text says otherwise:\n%s", name, isCheck, c.Source)
 		}
 		if isCheck {
@@ -58,13 +57,13 @@ func (o office) recognises(n *notebook.Notebook, name string) {
 		sources = append(sources, c.Source)
 		cells = append(cells, map[string]any{"cell_type": string(c.Type), "source": c.Source})
 	}
-	if got := recognise.Exercise(sources); got != name[:3] {
+	if got := notebook.ExerciseOf(sources); got != name[:3] {
 		o.Errorf("%s is taken for %q", name, got)
 	}
 	if program.NotebookOf(map[string]any{"cells": cells, "metadata": map[string]any{}}).Ungraded {
 		o.Errorf("the kernel does not take %s for an exercise", name)
 	}
-	if got := len(n.CodeCells()) - len(grade.Code(n)); got != checks {
+	if got := len(n.CodeCells()) - len(verdict.Code(n)); got != checks {
 		o.Errorf("%s: the comparison of submissions leaves out %d cells, but %d are checks", name, got, checks)
 	}
 }
@@ -84,7 +83,7 @@ func TestOtherPointsChangeOnlyTheScale(t *testing.T) {
 		file := "/exercises/" + e.Name + release.NotebookFile
 		scaled := o.notebookAt(o.path("out/handout" + file))
 		o.recognises(scaled, e.Name)
-		if !reflect.DeepEqual(grade.Code(scaled), grade.Code(o.notebookAt(clone+file))) {
+		if !reflect.DeepEqual(verdict.Code(scaled), verdict.Code(o.notebookAt(clone+file))) {
 			t.Errorf("%s: the points add code that would be compared between students", e.Name)
 		}
 	}

@@ -144,7 +144,7 @@ func (p progress) write(h jupyter.Home) error {
 
 // keepScores notes the points of those submissions that are one's own, where
 // they are better than before, and the check with which hint should help.
-func keepScores(h jupyter.Home, reports []grade.Report) error {
+func keepScores(h jupyter.Home, reports []verdict.Report) error {
 	p, err := readProgress(h)
 	if err != nil {
 		return err
@@ -183,7 +183,7 @@ func keepScores(h jupyter.Home, reports []grade.Report) error {
 // isOwn says whether a submission is by the one who works in this folder: it is
 // the exercise's own notebook, or a copy in the folder whose button was pressed.
 // The teachers' solutions are not.
-func isOwn(h jupyter.Home, own map[string]string, r grade.Report) bool {
+func isOwn(h jupyter.Home, own map[string]string, r verdict.Report) bool {
 	path, err := filepath.Abs(r.Submission)
 	if err != nil {
 		return false

@@ -13,7 +13,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
-	"github.com/faultline-go/faultline/pkg/internal/course/quiz/exam"
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
 	"github.com/faultline-go/faultline/pkg/internal/grading/folder"
 )
@@ -114,7 +113,7 @@ func (f quizFlags) run(cmd *cobra.Command) error {
 		fmt.Fprint(stderr, opened.prepare(cmd.Context(), h, stderr).Notices(nil))
 		return f.writeOwn(cmd, h, plan)
 	case f.moodle != "":
-		err = writeFile(f.moodle, func(w io.Writer) error { return exam.WriteMoodle(w, f.exported()) })
+		err = writeFile(f.moodle, func(w io.Writer) error { return quiz.WriteMoodle(w, f.exported()) })
 		if err == nil {
 			fmt.Fprintf(cmd.OutOrStdout(), "%s is ready: import it into Moodle's question bank as \"Moodle XML format\"\n", f.moodle)
 		}
@@ -151,11 +150,11 @@ func (f quizFlags) writeExam(out io.Writer, root string) error {
 			if len(quizzes) > 1 { // separate files, so that two variants never share a sheet
 				name, variant = fmt.Sprintf("exam-%d.html", i+1), i+1
 			}
-			if err := writeFile(filepath.Join(dir, name), func(w io.Writer) error { return exam.WritePaper(w, z, variant) }); err != nil {
+			if err := writeFile(filepath.Join(dir, name), func(w io.Writer) error { return quiz.WritePaper(w, z, variant) }); err != nil {
 				return err
 			}
 		}
-		return writeFile(filepath.Join(dir, "key.html"), func(w io.Writer) error { return exam.WriteKey(w, quizzes) })
+		return writeFile(filepath.Join(dir, "key.html"), func(w io.Writer) error { return quiz.WriteKey(w, quizzes) })
 	})
 	if err == nil {
 		fmt.Fprintf(out, "%s is ready: open its pages in a browser and print them; key.html has the answers\n", f.print)

@@ -35,9 +35,9 @@ import (
 // newQuizHelper is how this program starts itself for the questions on one submission.
 func newQuizHelper() *cobra.Command {
 	return &cobra.Command{
-		Use: own.HelperVerb, Hidden: true, DisableFlagParsing: true,
+		Use: oral.HelperVerb, Hidden: true, DisableFlagParsing: true,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			return own.Helper(cmd.InOrStdin(), cmd.OutOrStdout(), course.Exercises)
+			return oral.Helper(cmd.InOrStdin(), cmd.OutOrStdout(), course.Exercises)
 		},
 	}
 }
@@ -72,8 +72,8 @@ func (f quizFlags) withClassFolder() (quizFlags, error) {
 
 // examinee is a student, and the submission that the questions are about.
 type examinee struct {
-	class.Student
-	submission grade.Submission
+	roster.Student
+	submission verdict.Submission
 }
 
 // writeOwn writes a page of questions on each student's own program, a key and a table for the marks.
@@ -82,7 +82,7 @@ func (f quizFlags) writeOwn(cmd *cobra.Command, h jupyter.Home, plan coursefile.
 	if err := release.Vacant(h.Root, f.print); err != nil {
 		return err
 	}
-	e, err := f.ownExercise(ctx, grade.Class{Exercises: slices.Concat(gradable, plan.Added)})
+	e, err := f.ownExercise(ctx, verdict.Class{Exercises: slices.Concat(gradable, plan.Added)})
 	if err == nil {
 		err = refuseOwn(plan, "about which quiz cannot ask questions: choose one of Faultline's", e.Name)
 	}
@@ -93,12 +93,12 @@ func (f quizFlags) writeOwn(cmd *cobra.Command, h jupyter.Home, plan coursefile.
 	if err != nil {
 		return err
 	}
-	if len(e.Roles) > 0 && !grade.Ready(ctx, clone, []*exercise.Exercise{e}) {
+	if len(e.Roles) > 0 && !verdict.Ready(ctx, clone, []*exercise.Exercise{e}) {
 		fmt.Fprintln(stderr, "Compiling the grader. This happens once and takes up to a minute.")
 	}
 	// Without the handout, questions may also be about lines that the student was given.
-	given, _ := codeOf(grade.Submission{Path: filepath.Join(clone, release.ExerciseDir, e.Name+release.NotebookFile)}, e)
-	examiner, err := own.Open(ctx, clone, e, given, f.secret)
+	given, _ := codeOf(verdict.Submission{Path: filepath.Join(clone, release.ExerciseDir, e.Name+release.NotebookFile)}, e)
+	examiner, err := oral.Open(ctx, clone, e, given, f.secret)
 	if err != nil {
 		return err
 	}
@@ -106,10 +106,10 @@ func (f quizFlags) writeOwn(cmd *cobra.Command, h jupyter.Home, plan coursefile.
 	if err != nil {
 		return err
 	}
-	papers, progress := make([]own.Paper, len(students)), newBar(stderr, "running")
+	papers, progress := make([]oral.Paper, len(students)), newBar(stderr, "running")
 	_, err = parallel.Each(ctx, 0, len(students), progress.show, func(i int) error {
 		s := students[i]
-		papers[i] = own.Paper{ID: sandbox.Shown(s.ID), Name: sandbox.Shown(s.String()), Exercise: e.Name, Submission: s.submission.Name}
+		papers[i] = oral.Paper{ID: sandbox.Shown(s.ID), Name: sandbox.Shown(s.String()), Exercise: e.Name, Submission: s.submission.Name}
 		code, err := codeOf(s.submission, e)
 		if err == nil {
 			papers[i].Sheet, _, err = examiner.Ask(ctx, s.ID, code)
@@ -129,12 +129,12 @@ func (f quizFlags) writeOwn(cmd *cobra.Command, h jupyter.Home, plan coursefile.
 	return f.summarizeOwn(cmd, papers)
 }
 
-func codeOf(s grade.Submission, e *exercise.Exercise) ([]byte, error) {
+func codeOf(s verdict.Submission, e *exercise.Exercise) ([]byte, error) {
 	n, err := s.Read()
 	if err != nil {
 		return nil, err
 	}
-	source, err := grade.Extract(n, e)
+	source, err := verdict.Extract(n, e)
 	return source.Code, err
 }
 
@@ -155,7 +155,7 @@ func (f quizFlags) examinees(cmd *cobra.Command, h jupyter.Home, plan coursefile
 		s := examinee{r.From.Who, r.From}
 		switch s.ID = r.Student; {
 		case r.Submission == "":
-			s.submission = grade.Submission{Problem: "Nothing was handed in under this name."}
+			s.submission = verdict.Submission{Problem: "Nothing was handed in under this name."}
 		case r.From.Path == "":
 			s.submission.Problem = r.Error
 		case book.Class.List != nil && r.From.Who.ID == "":
@@ -171,19 +171,19 @@ func (f quizFlags) examinees(cmd *cobra.Command, h jupyter.Home, plan coursefile
 
 // gradeAll grades the submissions as class or grade does. Verdicts that it has remembered are reused.
 func (f quizFlags) gradeAll(cmd *cobra.Command, h jupyter.Home, plan coursefile.Course, e *exercise.Exercise) (*gradebook.Book, error) {
-	ctx, judge := cmd.Context(), judgeIn(pipeline.Sandbox{Secret: f.secret}, cmd.ErrOrStderr())
+	ctx, judge := cmd.Context(), judgeIn(grading.Sandbox{Secret: f.secret}, cmd.ErrOrStderr())
 	if f.class != nil {
-		c, err := pipeline.OpenClass(*f.class, plan, slices.Concat(gradable, plan.Added), time.Now())
+		c, err := grading.OpenClass(*f.class, plan, slices.Concat(gradable, plan.Added), time.Now())
 		if err != nil {
 			return nil, err
 		}
-		return c.Book, c.Judge(ctx, judgeIn(pipeline.Sandbox{Secret: plan.Secret, Draw: true}, cmd.ErrOrStderr()))
+		return c.Book, c.Judge(ctx, judgeIn(grading.Sandbox{Secret: plan.Secret, Draw: true}, cmd.ErrOrStderr()))
 	}
 	exercises, err := gradableIn(h, plan)
 	if err != nil {
 		return nil, err
 	}
-	run, err := pipeline.Open(pipeline.Request{Course: plan, Exercises: exercises, Only: []string{e.Name}, Roster: f.roster, WholeClass: f.roster != "", Now: time.Now()})
+	run, err := grading.Open(grading.Request{Course: plan, Exercises: exercises, Only: []string{e.Name}, Roster: f.roster, WholeClass: f.roster != "", Now: time.Now()})
 	if err != nil {
 		return nil, err
 	}
@@ -200,7 +200,7 @@ func (f quizFlags) gradeAll(cmd *cobra.Command, h jupyter.Home, plan coursefile.
 }
 
 // ownExercise returns the exercise that --exercise names, or else the only one with a node that was handed in.
-func (f quizFlags) ownExercise(ctx context.Context, c grade.Class) (*exercise.Exercise, error) {
+func (f quizFlags) ownExercise(ctx context.Context, c verdict.Class) (*exercise.Exercise, error) {
 	if f.exercise != "" {
 		return exercise.Find(c.Exercises, f.exercise)
 	}
@@ -210,7 +210,7 @@ func (f quizFlags) ownExercise(ctx context.Context, c grade.Class) (*exercise.Ex
 	}
 	names := map[string]bool{}
 	for _, s := range found {
-		if e, err := grade.Identify(s.Path, c.Exercises); err == nil && len(e.Roles) > 0 {
+		if e, err := verdict.Identify(s.Path, c.Exercises); err == nil && len(e.Roles) > 0 {
 			names[e.Name] = true
 		}
 	}
@@ -224,21 +224,21 @@ func (f quizFlags) ownExercise(ctx context.Context, c grade.Class) (*exercise.Ex
 	}
 }
 
-func writePapers(dir string, papers []own.Paper) error {
+func writePapers(dir string, papers []oral.Paper) error {
 	taken, err := map[string]bool{}, os.Mkdir(filepath.Join(dir, "students"), 0o755)
 	for _, p := range papers {
 		if err == nil && len(p.Questions) > 0 {
-			name := pipeline.QuizFolder(class.Student{ID: p.ID}, taken) + ".html"
-			err = writeFile(filepath.Join(dir, "students", name), func(w io.Writer) error { return own.WritePage(w, p) })
+			name := grading.QuizFolder(roster.Student{ID: p.ID}, taken) + ".html"
+			err = writeFile(filepath.Join(dir, "students", name), func(w io.Writer) error { return oral.WritePage(w, p) })
 		}
 	}
 	return cmp.Or(err,
-		writeFile(filepath.Join(dir, "key.html"), func(w io.Writer) error { return own.WriteKey(w, papers) }),
-		writeFile(filepath.Join(dir, "marks.csv"), func(w io.Writer) error { return own.WriteMarks(w, papers) }))
+		writeFile(filepath.Join(dir, "key.html"), func(w io.Writer) error { return oral.WriteKey(w, papers) }),
+		writeFile(filepath.Join(dir, "marks.csv"), func(w io.Writer) error { return oral.WriteMarks(w, papers) }))
 }
 
 // summarizeOwn names the students who have too few questions, and fails if there are any.
-func (f quizFlags) summarizeOwn(cmd *cobra.Command, papers []own.Paper) (failed error) {
+func (f quizFlags) summarizeOwn(cmd *cobra.Command, papers []oral.Paper) (failed error) {
 	pages := 0
 	for _, p := range papers {
 		if len(p.Questions) > 0 {

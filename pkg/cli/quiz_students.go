@@ -19,14 +19,14 @@ func (f quizFlags) writeNotebooks(cmd *cobra.Command, root string, plan coursefi
 	if f.roster == "" {
 		return errors.New("--students needs the class list: give --roster, or set it in the course file")
 	}
-	run, err := pipeline.Open(pipeline.Request{Course: plan, Roster: f.roster})
+	run, err := grading.Open(grading.Request{Course: plan, Roster: f.roster})
 	if err != nil {
 		return err
 	}
 	out, stderr := cmd.OutOrStdout(), cmd.ErrOrStderr()
 	fmt.Fprint(stderr, run.ListNotices())
 	progress := newBar(stderr, "writing")
-	written, err := pipeline.Quizzes{Dir: f.students, Secret: f.secret, Outside: root, Progress: progress.show}.Write(cmd.Context(), run.Book)
+	written, err := grading.Quizzes{Dir: f.students, Secret: f.secret, Outside: root, Progress: progress.show}.Write(cmd.Context(), run.Book)
 	if progress.clear(); err != nil {
 		return err
 	}

@@ -32,7 +32,7 @@ func (o office) lacks(text, part string) {
 
 // solvedQuiz returns a student's notebook with all answers right, except the first, which is missing.
 func (o office) solvedQuiz(s quiz.Student) string {
-	folder := pipeline.QuizFolder(class.Student{ID: s.ID}, map[string]bool{})
+	folder := grading.QuizFolder(roster.Student{ID: s.ID}, map[string]bool{})
 	n, err := notebook.Read(o.path("out/" + folder + "/00b-graded-quiz.ipynb"))
 	if err != nil {
 		o.Fatal(err)
@@ -164,7 +164,7 @@ func TestAddedExercisesAreAnnounced(t *testing.T) {
 		if !slices.Contains(released, number) && !slices.Contains(addedExercises(), number) {
 			continue // an instructor's own
 		}
-		reports := []grade.Report{{Exercise: e.Name}}
+		reports := []verdict.Report{{Exercise: e.Name}}
 		var unnamed, named strings.Builder
 		noteAddedInGrades(&unnamed, &gradebook.Book{}, reports)
 		noteAddedInGrades(&named, &gradebook.Book{Options: gradebook.Options{Course: coursefile.Course{Exercises: []coursefile.Exercise{{Name: e.Name}}}}}, reports)

@@ -37,7 +37,7 @@ func workPaths(h jupyter.Home) map[string]string {
 		if err != nil {
 			continue
 		}
-		e, err := grade.Identify(other, course.Exercises)
+		e, err := verdict.Identify(other, course.Exercises)
 		if err != nil || paths[e.Name] == notebookOf(h, e.Name) {
 			continue
 		}

@@ -15,7 +15,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
-	"github.com/faultline-go/faultline/pkg/lab/recognise"
 )
 
 // lessonNames returns the paths within the course that an argument may mean as a lesson. The
@@ -46,7 +45,7 @@ func isLessonFile(h jupyter.Home, file string) bool {
 		sources = append(sources, cell.Source)
 	}
 	ours, _ := n.Metadata["faultline"].(map[string]any)
-	return ours["exercise"] == nil && recognise.Exercise(sources) == ""
+	return ours["exercise"] == nil && notebook.ExerciseOf(sources) == ""
 }
 
 // shortLessonName turns a lesson's path within the course into a name such as 06-cap or further/06-cap.

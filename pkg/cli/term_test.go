@@ -14,7 +14,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/grading/pin"
+	"github.com/faultline-go/faultline/pkg/internal/grading/coursefile"
 	"github.com/faultline-go/faultline/pkg/internal/source/bundle"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
@@ -98,7 +98,7 @@ teams:
 func TestTerm(t *testing.T) {
 	sample.Slow(t)
 	o := office{t, t.TempDir()}
-	pinned, err := pin.Running(clone).Line()
+	pinned, err := coursefile.RunningProgram(clone).Line()
 	if err != nil {
 		t.Fatal(err)
 	}

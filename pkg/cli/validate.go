@@ -82,7 +82,7 @@ func validateAll(cmd *cobra.Command, list []*exercise.Exercise, o validate.Optio
 	if err != nil {
 		return err
 	}
-	g, err := grade.Open(cmd.Context(), root, course.Exercises)
+	g, err := verdict.Open(cmd.Context(), root, course.Exercises)
 	if err != nil {
 		return err
 	}

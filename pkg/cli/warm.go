@@ -28,7 +28,7 @@ func newWarm() *cobra.Command {
 			if echarts {
 				return setup.Home{Root: h.Root}.InstallEChartsExtras(cmd.Context())
 			}
-			_, err = grade.Open(cmd.Context(), h.Root, course.Exercises)
+			_, err = verdict.Open(cmd.Context(), h.Root, course.Exercises)
 			return err
 		},
 	}

@@ -21,7 +21,7 @@ import (
 // addWarnings adds to a report's note what the cell of its first failed check would warn of.
 // That needs go/types, which has no limits, so it is done only for a student's own notebook.
 // The grade is complete without warnings, so any error only leaves them out.
-func addWarnings(ctx context.Context, h jupyter.Home, r *grade.Report) {
+func addWarnings(ctx context.Context, h jupyter.Home, r *verdict.Report) {
 	failed := firstFailed(*r)
 	if failed == "" || r.Error != "" || !isOwn(h, workPaths(h), *r) {
 		return
@@ -55,7 +55,7 @@ func addWarnings(ctx context.Context, h jupyter.Home, r *grade.Report) {
 	book, cell := program.Book{Packages: packages}, n.Cells[i]
 	warnings := book.Run(program.Run{ID: cell.ID, Number: cell.Number, Source: cell.Source, Notebook: n}).Warnings
 	isInHint := func(warning string) bool {
-		return slices.ContainsFunc(r.Checks, func(c grade.Check) bool { return strings.Contains(c.Hint, warning) })
+		return slices.ContainsFunc(r.Checks, func(c verdict.Check) bool { return strings.Contains(c.Hint, warning) })
 	}
 	r.Note = strings.TrimSpace(r.Note + " " + strings.Join(slices.DeleteFunc(warnings, isInHint), " "))
 }

@@ -49,7 +49,7 @@ func TestAFailingGradeHasTheWarningsOfACheckCell(t *testing.T) {
 		path         string
 		passed, want bool
 	}{{own, false, true}, {own, true, false}, {other, false, false}} {
-		r := grade.Report{Exercise: lockExercise, Submission: c.path, Checks: []grade.Check{{Name: "prevote", Passed: c.passed}}}
+		r := verdict.Report{Exercise: lockExercise, Submission: c.path, Checks: []verdict.Check{{Name: "prevote", Passed: c.passed}}}
 		addWarnings(t.Context(), h, &r)
 		if strings.Contains(r.Note, "`consider` gets a copy") != c.want {
 			t.Errorf("%+v: the note is %q", c, r.Note)
@@ -61,11 +61,11 @@ func TestAFailingGradeHasTheWarningsOfACheckCell(t *testing.T) {
 func TestAValueReceiverIsNamedInPlaceOfAGuess(t *testing.T) {
 	sample.Slow(t)
 	h, own, other := withValueReceiver(t, "decide")
-	g, err := grade.Open(t.Context(), clone, course.Exercises)
+	g, err := verdict.Open(t.Context(), clone, course.Exercises)
 	if err != nil {
 		t.Fatal(err)
 	}
-	reports, err := g.Grade(t.Context(), []grade.Submission{{Name: own, Path: own}, {Name: other, Path: other}})
+	reports, err := g.Grade(t.Context(), []verdict.Submission{{Name: own, Path: own}, {Name: other, Path: other}})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -48,7 +48,7 @@ func chosen(args []string) (h jupyter.Home, p progress, w work, err error) {
 func meant(h jupyter.Home, arg string) (work, error) {
 	info, err := os.Stat(arg)
 	if err == nil && !info.IsDir() {
-		e, err := grade.Identify(arg, gradable)
+		e, err := verdict.Identify(arg, gradable)
 		return work{e, arg}, err
 	}
 	if filepath.Ext(arg) == release.NotebookFile {

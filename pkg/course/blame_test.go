@@ -87,7 +87,7 @@ func recordedVersion(t *testing.T, number, name string) submitted {
 	if err != nil {
 		t.Fatal(err)
 	}
-	source, err := grade.Extract(&notebook.Notebook{Cells: []*notebook.Cell{{Type: notebook.Code, ID: name, Source: code}}}, e)
+	source, err := verdict.Extract(&notebook.Notebook{Cells: []*notebook.Cell{{Type: notebook.Code, ID: name, Source: code}}}, e)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -228,7 +228,7 @@ func TestWhatALaterPartUses(t *testing.T) {
 // Each notebook is graded beside an untouched ledger, which the grader must not read.
 func TestTheGraderLeadsToTheLedger(t *testing.T) {
 	sample.Slow(t)
-	g, err := grade.Open(t.Context(), rootOf(t), []*exercise.Exercise{fullnode.Exercise, wallet.Exercise})
+	g, err := verdict.Open(t.Context(), rootOf(t), []*exercise.Exercise{fullnode.Exercise, wallet.Exercise})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -258,7 +258,7 @@ func TestTheGraderLeadsToTheLedger(t *testing.T) {
 			handedIn := project(t.TempDir())
 			handedIn.write(t, partA, readNotebook(t, layout.Blank, partA))
 			handedIn.write(t, "ann", c.n)
-			reports, err := g.Grade(t.Context(), []grade.Submission{{Path: handedIn.path("ann")}})
+			reports, err := g.Grade(t.Context(), []verdict.Submission{{Path: handedIn.path("ann")}})
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -47,7 +47,7 @@ func withCode() []*exercise.Exercise { return slices.DeleteFunc(slices.Clone(Exe
 func TestExercisesAreFinished(t *testing.T) {
 	sample.Slow(t)
 	root := "../.."
-	g, err := grade.Open(t.Context(), root, Exercises)
+	g, err := verdict.Open(t.Context(), root, Exercises)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -46,11 +46,11 @@ func TestSolutionsPassAndStubsFail(t *testing.T) {
 }
 
 func judgeQuiz(t *testing.T, root, folder string, e *exercise.Exercise) (results []check.Result) {
-	g, err := grade.Open(t.Context(), root, []*exercise.Exercise{e})
+	g, err := verdict.Open(t.Context(), root, []*exercise.Exercise{e})
 	if err != nil {
 		t.Fatal(err)
 	}
-	reports, err := g.Grade(t.Context(), []grade.Submission{{Path: filepath.Join(root, folder, e.Name+release.NotebookFile)}})
+	reports, err := g.Grade(t.Context(), []verdict.Submission{{Path: filepath.Join(root, folder, e.Name+release.NotebookFile)}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -80,7 +80,7 @@ func codeIn(t *testing.T, root, folder string, e *exercise.Exercise) []byte {
 	if err != nil {
 		t.Fatal(err)
 	}
-	source, err := grade.Extract(n, e)
+	source, err := verdict.Extract(n, e)
 	if err != nil {
 		t.Fatalf("%s/%s: %v", folder, e.Name, err)
 	}

@@ -32,7 +32,7 @@ func merged(n *notebook.Notebook, above, below string) *notebook.Notebook {
 
 func TestGradesSurviveMergesAndDeletedStandIns(t *testing.T) {
 	sample.Slow(t)
-	g, err := grade.Open(t.Context(), rootOf(t), []*exercise.Exercise{lamportclock.Exercise, wallet.Exercise})
+	g, err := verdict.Open(t.Context(), rootOf(t), []*exercise.Exercise{lamportclock.Exercise, wallet.Exercise})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -52,7 +52,7 @@ func TestGradesSurviveMergesAndDeletedStandIns(t *testing.T) {
 		{withoutCells(p.later(t, partC), "your-ledger"), 100, []string{"`type Ledger struct{ coin.StandIn }`", "original name and folder."}},
 	} {
 		p.write(t, "mine", c.n)
-		reports, err := g.Grade(t.Context(), []grade.Submission{{Path: p.path("mine")}})
+		reports, err := g.Grade(t.Context(), []verdict.Submission{{Path: p.path("mine")}})
 		if err != nil {
 			t.Fatal(err)
 		}

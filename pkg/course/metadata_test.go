@@ -154,7 +154,7 @@ func TestTheTextSaysWhatTheMetadataSays(t *testing.T) {
 	folder := project(t.TempDir())
 	for _, e := range Exercises {
 		folder.write(t, "mine", strip(readNotebook(t, layout.Blank, e.Name)))
-		if got, err := grade.Identify(folder.path("mine"), Exercises); got != e {
+		if got, err := verdict.Identify(folder.path("mine"), Exercises); got != e {
 			t.Errorf("%s is not recognised: %v", e.Name, err)
 		}
 		if quiz.Is(e) {
@@ -224,7 +224,7 @@ func TestACellSaysThatACopyIsGone(t *testing.T) {
 
 func TestGradesSurviveNotebookTools(t *testing.T) {
 	t.Setenv("PATH", filepath.Dir(pytools.Path(t, "nb-clean"))+string(os.PathListSeparator)+os.Getenv("PATH"))
-	g, err := grade.Open(t.Context(), rootOf(t), []*exercise.Exercise{quiz.Practice, warmup.Exercise, fullnode.Exercise})
+	g, err := verdict.Open(t.Context(), rootOf(t), []*exercise.Exercise{quiz.Practice, warmup.Exercise, fullnode.Exercise})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -233,7 +233,7 @@ func TestGradesSurviveNotebookTools(t *testing.T) {
 	p.edit(t, "unused", "env.CancelTimer(", "unused := 1\nenv.CancelTimer(")
 	answered := readNotebook(t, layout.Blank, quiz.Practice.Name)
 	quiz.PracticeQuiz().Solve(answered)
-	examiner := grade.Grader{Exercises: []*exercise.Exercise{quiz.Graded}, Secret: "four quite random words"}
+	examiner := verdict.Grader{Exercises: []*exercise.Exercise{quiz.Graded}, Secret: "four quite random words"}
 	z := quiz.GradedQuiz(examiner.Secret, quiz.Student{ID: "17", Name: "Zoë Berg", Email: "zoe@example.org"})
 	graded, err := z.Notebook()
 	if err != nil {
@@ -243,10 +243,10 @@ func TestGradesSurviveNotebookTools(t *testing.T) {
 	const convert = "jupytext -q --to md *.ipynb && rm *.ipynb && jupytext -q --to ipynb *.md"
 	for _, script := range []string{"nb-clean clean *.ipynb", "nbstripout *.ipynb", convert, "nb-clean clean *.ipynb && " + convert} {
 		handedIn := project(t.TempDir())
-		var submissions []grade.Submission
+		var submissions []verdict.Submission
 		for i, n := range []*notebook.Notebook{p.later(t, "unused"), answered, p.later(t, partB), readNotebook(t, layout.Blank, warmup.Exercise.Name)} {
 			handedIn.write(t, fmt.Sprint(i), n)
-			submissions = append(submissions, grade.Submission{Path: handedIn.path(fmt.Sprint(i))})
+			submissions = append(submissions, verdict.Submission{Path: handedIn.path(fmt.Sprint(i))})
 		}
 		handedIn.write(t, "graded", graded)
 		cmd := exec.Command("sh", "-c", script)
@@ -254,7 +254,7 @@ func TestGradesSurviveNotebookTools(t *testing.T) {
 		if out, err := cmd.CombinedOutput(); err != nil {
 			t.Fatalf("%s: %v\n%s", script, err, out)
 		}
-		marked, err := examiner.Grade(t.Context(), []grade.Submission{{Path: handedIn.path("graded")}})
+		marked, err := examiner.Grade(t.Context(), []verdict.Submission{{Path: handedIn.path("graded")}})
 		if r := marked[0]; err != nil || !r.Full() || *r.Quiz.Student != *z.Student {
 			t.Errorf("after %s, the graded quiz has %d points: %s %v", script, r.Score, r.Error, err)
 		}

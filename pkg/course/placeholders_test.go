@@ -90,7 +90,7 @@ func switchable(t *testing.T, e *exercise.Exercise) submitted {
 			return strings.ReplaceAll(f, beginSolution, "// SWITCH "+nameInSteps(e, f)+"\n")
 		})
 	}
-	source, err := grade.Extract(n, e)
+	source, err := verdict.Extract(n, e)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -245,7 +245,7 @@ func halfFinished(t *testing.T, e *exercise.Exercise, check string, replacements
 
 func TestTheGraderBlamesOnlyPlaceholdersThatCanBeTheCause(t *testing.T) {
 	sample.Slow(t)
-	g, err := grade.Open(t.Context(), "../..", Exercises)
+	g, err := verdict.Open(t.Context(), "../..", Exercises)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -269,7 +269,7 @@ func TestTheGraderBlamesOnlyPlaceholdersThatCanBeTheCause(t *testing.T) {
 				t.Fatal(err)
 			}
 			path := halfFinished(t, e, c.check, c.replacements)
-			reports, err := g.Grade(t.Context(), []grade.Submission{{Name: path, Path: path}})
+			reports, err := g.Grade(t.Context(), []verdict.Submission{{Name: path, Path: path}})
 			if err != nil || reports[0].Error != "" {
 				t.Fatal(err, reports)
 			}

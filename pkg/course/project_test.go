@@ -25,7 +25,7 @@ func TestTheProjectRunsTogether(t *testing.T) {
 	sample.Slow(t)
 	everything := *wallet.Exercise
 	everything.Roles = []string{"Node", "Wallet", "Attacker"}
-	source, err := grade.Extract(solvedProject(t).later(t, everything.Name), &everything)
+	source, err := verdict.Extract(solvedProject(t).later(t, everything.Name), &everything)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -28,7 +28,7 @@ func gradeRelease(t *testing.T, release string) {
 	if exec.Command("git", "cat-file", "-e", release+"^{commit}").Run() != nil {
 		t.Skip("this copy does not have the history")
 	}
-	g, err := grade.Open(t.Context(), "../..", Exercises)
+	g, err := verdict.Open(t.Context(), "../..", Exercises)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -42,7 +42,7 @@ func gradeRelease(t *testing.T, release string) {
 			if err := os.WriteFile(path, solved, 0o644); err != nil {
 				t.Fatal(err)
 			}
-			reports, err := g.Grade(t.Context(), []grade.Submission{{Name: path, Path: path}})
+			reports, err := g.Grade(t.Context(), []verdict.Submission{{Name: path, Path: path}})
 			if err != nil {
 				t.Fatal(err)
 			}

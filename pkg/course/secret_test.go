@@ -26,14 +26,14 @@ func TestSecret(t *testing.T) {
 	if sample.All() {
 		words = append(words, "willow", "a b", "Ölberg", "4711", strings.Repeat("long", 99))
 	}
-	g, err := grade.Open(t.Context(), root, Exercises)
+	g, err := verdict.Open(t.Context(), root, Exercises)
 	if err != nil {
 		t.Fatal(err)
 	}
-	judged := func(t *testing.T, path, secret string) []grade.Check {
+	judged := func(t *testing.T, path, secret string) []verdict.Check {
 		t.Helper()
 		g.Secret = secret
-		reports, err := g.Grade(t.Context(), []grade.Submission{{Path: path}})
+		reports, err := g.Grade(t.Context(), []verdict.Submission{{Path: path}})
 		if err != nil || reports[0].Error != "" {
 			t.Fatalf("%v %s", err, reports[0].Error)
 		}

@@ -40,14 +40,14 @@ var slips = []slip{
 // symptoms says so.
 func TestOneSlipIsChargedOnce(t *testing.T) {
 	sample.Slow(t)
-	g, err := grade.Open(t.Context(), "../..", Exercises)
+	g, err := verdict.Open(t.Context(), "../..", Exercises)
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, s := range slices.Concat(slips[:1], sample.Of(t, slips[1:])) {
 		t.Run(s.name, func(t *testing.T) {
 			path := s.write(t)
-			reports, err := g.Grade(t.Context(), []grade.Submission{{Name: path, Path: path}})
+			reports, err := g.Grade(t.Context(), []verdict.Submission{{Name: path, Path: path}})
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -1,4 +1,4 @@
-package pipeline
+package grading
 
 import (
 	"path/filepath"
@@ -12,21 +12,21 @@ import (
 
 // withoutBlankQuizzes leaves out the unanswered quizzes that still lie as [Quizzes.Write] has
 // arranged them, or that Moodle has exported as feedback. One that a student has handed in stays.
-func (r *Run) withoutBlankQuizzes(verdicts []grade.Report) []grade.Report {
-	isBlank := func(v grade.Report) bool {
+func (r *Run) withoutBlankQuizzes(verdicts []verdict.Report) []verdict.Report {
+	isBlank := func(v verdict.Report) bool {
 		return v.Untouched && v.Quiz != nil && v.Quiz.Student != nil && !v.Quiz.Stray
 	}
-	around := func(v grade.Report) string { return filepath.Dir(filepath.Dir(v.From.Path)) }
+	around := func(v verdict.Report) string { return filepath.Dir(filepath.Dir(v.From.Path)) }
 	hasWork := map[string]bool{}
 	for _, v := range verdicts {
 		hasWork[around(v)] = hasWork[around(v)] || !isBlank(v)
 	}
-	return slices.DeleteFunc(slices.Clone(verdicts), func(v grade.Report) bool {
+	return slices.DeleteFunc(slices.Clone(verdicts), func(v verdict.Report) bool {
 		if !isBlank(v) {
 			return false
 		}
 		dir, _, _ := strings.Cut(filepath.Base(filepath.Dir(v.From.Path)), " (") // QuizFolder may have numbered it
-		inFolder := v.From.Origin.System == "" && dir == QuizFolder(class.Student{ID: v.Quiz.Student.ID}, map[string]bool{})
+		inFolder := v.From.Origin.System == "" && dir == QuizFolder(roster.Student{ID: v.Quiz.Student.ID}, map[string]bool{})
 		inArchive := strings.HasSuffix(filepath.Dir(v.From.Path), archiveSuffix) && !hasWork[around(v)]
 		if !inFolder && !inArchive && !strings.Contains(v.From.Path, "_assignfeedback_") {
 			return false

@@ -1,4 +1,4 @@
-package pipeline
+package grading
 
 import (
 	"fmt"
@@ -18,12 +18,12 @@ import (
 type HandFile struct {
 	Path       string
 	Remembered bool // an earlier run has used it for these submissions
-	Marks      feedback.Marks
+	Marks      report.Marks
 }
 
 // mergeByHand returns the lines of all files, with each student named as in the reports.
 // If two files give points for the same work, the first file counts.
-func (r *Run) mergeByHand(files []HandFile) (merged feedback.Marks, err error) {
+func (r *Run) mergeByHand(files []HandFile) (merged report.Marks, err error) {
 	book, graded := r.Book, map[string]bool{}
 	for _, report := range r.checked {
 		graded[report.Exercise] = true
@@ -35,7 +35,7 @@ func (r *Run) mergeByHand(files []HandFile) (merged feedback.Marks, err error) {
 	}
 	given := map[[2]string]place{}
 	for _, file := range files {
-		var used feedback.Marks
+		var used report.Marks
 		var ungraded []string
 		for _, m := range file.Marks {
 			answered, share, isWritten := book.WrittenShare(m.Exercise)
@@ -82,10 +82,10 @@ func (r *Run) mergeByHand(files []HandFile) (merged feedback.Marks, err error) {
 
 // explainUngraded reports a line for an exercise that the run does not grade. It returns true
 // instead if the table serves the whole term, so that its lines are not worth listing.
-func (r *Run) explainUngraded(file HandFile, m feedback.Mark) bool {
+func (r *Run) explainUngraded(file HandFile, m report.Mark) bool {
 	switch listed := r.Book.Course.Names(); {
 	case !givesSomething(m):
-	case grading.IsOwnCode(m.Exercise):
+	case rules.IsOwnCode(m.Exercise):
 		r.Notices.Decide("%s, line %d is not used: this run has no column %s, because it does not grade that exercise or fills in a worksheet", file.Path, m.Line, m.Exercise)
 	case len(listed) > 0 && !slices.Contains(listed, m.Exercise):
 		r.Notices.Decide("%s, line %d is not used: %s is not among the exercises of the course file", file.Path, m.Line, m.Exercise)
@@ -99,7 +99,7 @@ func (r *Run) explainUngraded(file HandFile, m feedback.Mark) bool {
 }
 
 // explainUsed reports what may be surprising about the lines of a file that give something.
-func (r *Run) explainUsed(file HandFile, used feedback.Marks) {
+func (r *Run) explainUsed(file HandFile, used report.Marks) {
 	if file.Remembered && len(used) > 0 {
 		r.Notices.Note("using the points by hand in %s, as an earlier run on these submissions did (--by-hand none leaves them out)", file.Path)
 	}
@@ -107,19 +107,19 @@ func (r *Run) explainUsed(file HandFile, used feedback.Marks) {
 		r.Notices.Note("%s: points with a sign, such as +5, adjust the result; only points without a sign replace it; spreadsheets drop the +, so prefer a column called bonus", file.Path)
 	}
 	if r.Book.WholeClass || len(r.checked) > 1 {
-		for _, m := range (feedback.Class{Reports: r.Book.Reports(asRules(used)), Marks: used}).Unused() {
+		for _, m := range (report.Class{Reports: r.Book.Reports(asRules(used)), Marks: used}).Unused() {
 			r.Notices.Decide("%s, line %d is not used: %s", file.Path, m.Line, whyUnused(m, r.Book.Course))
 		}
 	}
 }
 
 // adjustsBySign reports whether a line changes a result through points with a sign, and has no bonus.
-func adjustsBySign(m feedback.Mark) bool {
-	return m.Relative && grading.BonusOf(m) == 0 && (*m.Points != 0 || m.Fraction != 0)
+func adjustsBySign(m report.Mark) bool {
+	return m.Relative && rules.BonusOf(m) == 0 && (*m.Points != 0 || m.Fraction != 0)
 }
 
 // combine joins two lines for the same work, of which at most one gives points.
-func combine(first, second feedback.Mark) feedback.Mark {
+func combine(first, second report.Mark) report.Mark {
 	if first.Points == nil {
 		first, second = second, first
 	}
@@ -130,7 +130,7 @@ func combine(first, second feedback.Mark) feedback.Mark {
 }
 
 // whyUnused explains why a line fits no report.
-func whyUnused(m feedback.Mark, plan coursefile.Course) string {
+func whyUnused(m report.Mark, plan coursefile.Course) string {
 	switch isTeam := slices.ContainsFunc(plan.Teams, func(t coursefile.Team) bool { return t.Name.Text == m.Student }); {
 	case isTeam && m.Exercise == quiz.Graded.Name:
 		return fmt.Sprintf("%q is a team, and the graded quiz is individual; write a line for each member", m.Student)
@@ -141,19 +141,19 @@ func whyUnused(m feedback.Mark, plan coursefile.Course) string {
 }
 
 // asRules returns the lines that give points.
-func asRules(marks feedback.Marks) (given []grading.Mark) {
+func asRules(marks report.Marks) (given []rules.Mark) {
 	for _, m := range marks {
 		if m.Points != nil {
-			given = append(given, grading.Mark{Name: m.Student, Exercise: m.Exercise, Points: float64(*m.Points) + m.Fraction, Relative: m.Relative, Excused: m.Excused})
+			given = append(given, rules.Mark{Name: m.Student, Exercise: m.Exercise, Points: float64(*m.Points) + m.Fraction, Relative: m.Relative, Excused: m.Excused})
 		}
 	}
 	return given
 }
 
-func givesSomething(m feedback.Mark) bool { return m.Points != nil || m.Comment != "" }
+func givesSomething(m report.Mark) bool { return m.Points != nil || m.Comment != "" }
 
 // studentOf returns the name under which the reports know the student of a line.
-func studentOf(m feedback.Mark, book *gradebook.Book) (string, error) {
+func studentOf(m report.Mark, book *gradebook.Book) (string, error) {
 	if answered, _, isWritten := book.WrittenShare(m.Exercise); isWritten {
 		m.Exercise = answered
 	}
@@ -173,13 +173,13 @@ func studentOf(m feedback.Mark, book *gradebook.Book) (string, error) {
 }
 
 // changesByHand returns each change that points by hand have made.
-func changesByHand(marks feedback.Marks, before, after []grade.Report) (changes grading.Notices) {
-	was := map[[2]string]grade.Report{}
-	for _, r := range grade.Best(before) {
+func changesByHand(marks report.Marks, before, after []verdict.Report) (changes rules.Notices) {
+	was := map[[2]string]verdict.Report{}
+	for _, r := range verdict.Best(before) {
 		was[[2]string{r.Student, r.Exercise}] = r
 	}
 	replacing := replacingLines(marks)
-	for _, r := range grade.Best(after) {
+	for _, r := range verdict.Best(after) {
 		if !r.ByHand {
 			continue
 		}
@@ -189,17 +189,17 @@ func changesByHand(marks feedback.Marks, before, after []grade.Report) (changes 
 		}
 		instead := "no score"
 		if old.Judged() {
-			instead = class.Number(old.Points())
+			instead = roster.Number(old.Points())
 		}
 		line, replaced := replacing.of(r)
-		change := grading.Notice{Decision: line.points > float64(r.MaxScore)}
-		change.Text = fmt.Sprintf("a line by hand gives %s %s of %d points in %s instead of %s", name, class.Number(r.Points()), r.MaxScore, r.Exercise, instead)
+		change := rules.Notice{Decision: line.points > float64(r.MaxScore)}
+		change.Text = fmt.Sprintf("a line by hand gives %s %s of %d points in %s instead of %s", name, roster.Number(r.Points()), r.MaxScore, r.Exercise, instead)
 		switch {
 		case r.Excused:
 			change.Text = fmt.Sprintf("a line by hand excuses %s from %s", name, r.Exercise)
 		case change.Decision:
 			change.Text += ": lower them unless that is a bonus, which belongs in a column called bonus"
-		case old.Judged() && r.Points() == old.Points(), old.Lack == grading.NoMark && !replaced:
+		case old.Judged() && r.Points() == old.Points(), old.Lack == rules.NoMark && !replaced:
 			continue
 		case replaced && line.comment == "" && line.points > 0 && r.Points() < old.Points()/2:
 			change.Text += ": if that is meant as a bonus, note that spreadsheets drop the sign of +5, and use a column called bonus"
@@ -210,7 +210,7 @@ func changesByHand(marks feedback.Marks, before, after []grade.Report) (changes 
 }
 
 // Omitted counts the grades of the run for which another table has points that were not given.
-func (r *Run) Omitted(other feedback.Marks) (count int) {
+func (r *Run) Omitted(other report.Marks) (count int) {
 	graded, given := map[[2]string]bool{}, asRules(r.marks)
 	for _, report := range r.Reports {
 		graded[[2]string{report.Student, report.Exercise}] = true

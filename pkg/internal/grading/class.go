@@ -1,4 +1,4 @@
-package pipeline
+package grading
 
 import (
 	"cmp"
@@ -25,7 +25,7 @@ type Class struct {
 	Run
 	// Material is what the folder adds to the course, and MaterialNotices are about that.
 	Material        material.Material
-	MaterialNotices grading.Notices
+	MaterialNotices rules.Notices
 
 	dir      folder.Folder
 	inbox    folder.Inbox
@@ -73,7 +73,7 @@ func (c *Class) completePlan() error {
 		}
 		setting.Text = cmp.Or(setting.Text, found)
 	}
-	plan.ByHand.Text = cmp.Or(plan.ByHand.Text, c.dir.Path(feedback.MarksFile))
+	plan.ByHand.Text = cmp.Or(plan.ByHand.Text, c.dir.Path(report.MarksFile))
 	return nil
 }
 
@@ -82,13 +82,13 @@ func (c *Class) completePlan() error {
 func (c *Class) questionDates() {
 	const unusual, longerThanATerm = 90, 180 // days
 	for _, e := range c.request.Course.Exercises {
-		days, tell := grading.DaysLate(e.Deadline, e.Closes), c.Notices.Note
+		days, tell := rules.DaysLate(e.Deadline, e.Closes), c.Notices.Note
 		if days > longerThanATerm {
 			tell = c.Notices.Decide
 		}
 		if days > unusual {
 			tell("the deadline of %s (%s) is %d days before it closes (%s): check the year and the month of both in %s",
-				folder.Number(e.Name), grading.Minute(e.Deadline), days, grading.Minute(e.Closes), c.request.Course.Path)
+				folder.Number(e.Name), rules.Minute(e.Deadline), days, rules.Minute(e.Closes), c.request.Course.Path)
 		}
 	}
 }
@@ -127,13 +127,13 @@ func (c *Class) openBook() (err error) {
 
 // Judge enters the verdicts on the folder's submissions into the Book, and records their times.
 func (c *Class) Judge(ctx context.Context, judge Judge) error {
-	var reports []grade.Report
+	var reports []verdict.Report
 	if c.inbox.HasWork {
 		submissions, err := c.Collect(ctx, []string{c.dir.Path(folder.In)})
 		if err != nil {
 			return err
 		}
-		submissions = slices.DeleteFunc(submissions, func(s grade.Submission) bool { return slices.Contains(c.inbox.Tables, s.Path) })
+		submissions = slices.DeleteFunc(submissions, func(s verdict.Submission) bool { return slices.Contains(c.inbox.Tables, s.Path) })
 		for i := range submissions {
 			submissions[i].Name = c.dir.Short(submissions[i].Name)
 		}

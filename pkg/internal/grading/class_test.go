@@ -1,4 +1,4 @@
-package pipeline
+package grading
 
 import (
 	"cmp"
@@ -306,8 +306,8 @@ func TestOnlyAnEmptyFolderEarnsZero(t *testing.T) {
 	s.must(err)
 	verdicts, err := judge(t.Context(), exercises, found)
 	s.must(cmp.Or(err, run.Read(verdicts), run.GiveByHand(nil)))
-	want := []grading.Entry{{State: grading.Earned, Points: 10}, {State: grading.Unknown}, {State: grading.Earned}}
-	if got := convert.All(run.Reports, grade.Report.Entry); !slices.Equal(got, want) {
+	want := []rules.Entry{{State: rules.Earned, Points: 10}, {State: rules.Unknown}, {State: rules.Earned}}
+	if got := convert.All(run.Reports, verdict.Report.Entry); !slices.Equal(got, want) {
 		t.Errorf("the grades are %v", got)
 	}
 }

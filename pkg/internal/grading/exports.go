@@ -1,4 +1,4 @@
-package pipeline
+package grading
 
 import (
 	"crypto/sha256"
@@ -104,7 +104,7 @@ func (c *Class) gradebooks() (books [][]gradebook.Sheet) {
 
 // sameStudents reports whether two tables share at least half of the students of the shorter one,
 // or whether the later one lacks only those who have left the class.
-func (c *Class) sameStudents(later, earlier *class.List) bool {
+func (c *Class) sameStudents(later, earlier *roster.List) bool {
 	shared, isComplete := 0, true
 	for _, s := range earlier.Students {
 		if _, ok := later.Named(s.ID); ok {
@@ -116,7 +116,7 @@ func (c *Class) sameStudents(later, earlier *class.List) bool {
 	return isComplete || 2*shared >= min(len(later.Students), len(earlier.Students))
 }
 
-func (c *Class) hasLeft(s class.Student, from *class.List) bool {
+func (c *Class) hasLeft(s roster.Student, from *roster.List) bool {
 	if c.Book.Roster == nil {
 		return false
 	}

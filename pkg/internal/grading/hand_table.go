@@ -1,4 +1,4 @@
-package pipeline
+package grading
 
 import (
 	"errors"
@@ -32,8 +32,8 @@ func (c *Class) applyTable() error {
 		return err
 	}
 	c.questionOvertakenLines()
-	listed := slices.DeleteFunc(slices.Clone(c.Reports), func(r grade.Report) bool { return c.Book.Roster != nil && r.From.Who.ID == "" })
-	data, err := feedback.Class{Reports: append(listed, c.linesForMarks()...), Marks: slices.Concat(c.marks, file.Marks)}.Extend(old)
+	listed := slices.DeleteFunc(slices.Clone(c.Reports), func(r verdict.Report) bool { return c.Book.Roster != nil && r.From.Who.ID == "" })
+	data, err := report.Class{Reports: append(listed, c.linesForMarks()...), Marks: slices.Concat(c.marks, file.Marks)}.Extend(old)
 	if err == nil && strings.HasSuffix(path, ".xlsx") && len(old) == 0 {
 		err = errors.New("there is no such workbook")
 	}
@@ -47,12 +47,12 @@ func (c *Class) applyTable() error {
 }
 
 // readTable returns the table's content and lines, after removing the spare ones if it can.
-func (c *Class) readTable(path string) ([]byte, feedback.Marks, error) {
+func (c *Class) readTable(path string) ([]byte, report.Marks, error) {
 	data, err := os.ReadFile(path)
 	if err != nil || len(data) == 0 {
 		return nil, nil, err
 	}
-	marks, err := feedback.ReadMarks(path, c.request.Exercises)
+	marks, err := report.ReadMarks(path, c.request.Exercises)
 	spare := c.spareLines(marks)
 	if len(spare) == 0 || strings.HasSuffix(path, ".xlsx") {
 		return data, marks, err
@@ -64,14 +64,14 @@ func (c *Class) readTable(path string) ([]byte, feedback.Marks, error) {
 	if folder.Replace(path, data, shorter) != nil {
 		return data, marks, nil // empty lines change no grade
 	}
-	marks, err = feedback.ReadMarks(path, c.request.Exercises)
+	marks, err = report.ReadMarks(path, c.request.Exercises)
 	return shorter, marks, err
 }
 
 // spareLines returns, by number, the empty lines of renamed students who have a later or a filled
 // line for the same exercise. They arise while the new name is taken for a new student.
-func (c *Class) spareLines(marks feedback.Marks) map[int]feedback.Mark {
-	spare, kept := map[int]feedback.Mark{}, map[[2]string]feedback.Mark{}
+func (c *Class) spareLines(marks report.Marks) map[int]report.Mark {
+	spare, kept := map[int]report.Mark{}, map[[2]string]report.Mark{}
 	for _, m := range marks {
 		id, _ := studentOf(m, c.Book) // GiveByHand reports the error
 		key := [2]string{id, m.Exercise}
@@ -90,7 +90,7 @@ func (c *Class) spareLines(marks feedback.Marks) map[int]feedback.Mark {
 
 // isAsGenerated reports whether a line has only a mark's student, name and exercise, and thus
 // nothing in the instructor's own columns.
-func isAsGenerated(line string, m feedback.Mark) bool {
+func isAsGenerated(line string, m report.Mark) bool {
 	for _, cell := range []string{m.Exercise, m.Name, m.Student} {
 		before, after, found := strings.Cut(line, cell)
 		if !found {

@@ -1,4 +1,4 @@
-package pipeline
+package grading
 
 import (
 	"context"
@@ -14,13 +14,13 @@ import (
 
 // Judge returns a verdict on each submission. It is [Sandbox.Judge], or else [Sandbox.Merge]
 // with the verdicts of shards.
-type Judge func(context.Context, []*exercise.Exercise, []grade.Submission) ([]grade.Report, error)
+type Judge func(context.Context, []*exercise.Exercise, []verdict.Submission) ([]verdict.Report, error)
 
 // Sandbox says how to judge submissions.
 type Sandbox struct {
 	// Root is the folder of Faultline's sources.
 	Root string
-	// Secret, Seed, Draw and Debug are as in [grade.Grader].
+	// Secret, Seed, Draw and Debug are as in [verdict.Grader].
 	Secret      string
 	Seed        uint64
 	Draw, Debug bool
@@ -30,14 +30,14 @@ type Sandbox struct {
 }
 
 // Judge runs the checks on each submission.
-func (s Sandbox) Judge(ctx context.Context, exercises []*exercise.Exercise, submissions []grade.Submission) ([]grade.Report, error) {
-	return s.judge(ctx, exercises, submissions, func(*grade.Grader) {})
+func (s Sandbox) Judge(ctx context.Context, exercises []*exercise.Exercise, submissions []verdict.Submission) ([]verdict.Report, error) {
+	return s.judge(ctx, exercises, submissions, func(*verdict.Grader) {})
 }
 
 // judge lets adjust change the grader's settings first.
-func (s Sandbox) judge(ctx context.Context, exercises []*exercise.Exercise, submissions []grade.Submission, adjust func(*grade.Grader)) ([]grade.Report, error) {
+func (s Sandbox) judge(ctx context.Context, exercises []*exercise.Exercise, submissions []verdict.Submission, adjust func(*verdict.Grader)) ([]verdict.Report, error) {
 	exercises = neededFor(submissions, exercises)
-	if !grade.Ready(ctx, s.Root, exercises) {
+	if !verdict.Ready(ctx, s.Root, exercises) {
 		s.Compiling()
 	}
 	judged := 0
@@ -46,12 +46,12 @@ func (s Sandbox) judge(ctx context.Context, exercises []*exercise.Exercise, subm
 		s.Progress(done, total)
 	}
 	show(0, len(submissions))
-	grader, err := grade.Open(ctx, s.Root, exercises)
+	grader, err := verdict.Open(ctx, s.Root, exercises)
 	if err == nil {
 		grader.Seed, grader.Secret, grader.Done, grader.Remember = s.Seed, s.Secret, show, len(submissions) > 1
 		grader.Draw, grader.Debug = s.Draw, s.Debug
 		adjust(grader)
-		var reports []grade.Report
+		var reports []verdict.Report
 		if reports, err = grader.Grade(ctx, submissions); err == nil {
 			return reports, nil
 		}
@@ -67,9 +67,9 @@ func (s Sandbox) judge(ctx context.Context, exercises []*exercise.Exercise, subm
 
 // neededFor returns only the quizzes if all submissions are quizzes, so that grading
 // them does not wait for the compiler. Otherwise it returns all exercises.
-func neededFor(submissions []grade.Submission, exercises []*exercise.Exercise) []*exercise.Exercise {
+func neededFor(submissions []verdict.Submission, exercises []*exercise.Exercise) []*exercise.Exercise {
 	for _, s := range submissions {
-		if e, _ := grade.Identify(s.Path, exercises); !quiz.Is(e) || s.Revision != "" {
+		if e, _ := verdict.Identify(s.Path, exercises); !quiz.Is(e) || s.Revision != "" {
 			return exercises
 		}
 	}
@@ -77,7 +77,7 @@ func neededFor(submissions []grade.Submission, exercises []*exercise.Exercise) [
 }
 
 // Broken returns an error if the grader itself has failed on a submission.
-func Broken(reports []grade.Report) error {
+func Broken(reports []verdict.Report) error {
 	for _, r := range reports {
 		if own, _ := added.Of(&r); r.Broken && own.Problem != nil {
 			return own.Problem

@@ -1,4 +1,4 @@
-package pipeline
+package grading
 
 import (
 	"fmt"
@@ -34,7 +34,7 @@ func (u upload) checkArrival(p folder.Place, theirs string, downloads []shown) {
 
 // report adds one decision for all overdue grades, if there are any. It goes before the other
 // notices, because the terminal shows only the first few.
-func (o *overdue) report(notices *grading.Notices, upload string) {
+func (o *overdue) report(notices *rules.Notices, upload string) {
 	var lists []string
 	count := 0
 	for _, exercises := range slices.Sorted(maps.Keys(o.names)) {
@@ -47,5 +47,5 @@ func (o *overdue) report(notices *grading.Notices, upload string) {
 	const advice = "enter on the platform any grade that it skips, and download the table again"
 	text := fmt.Sprintf("%s still lacks %s that an earlier run wrote (%s): upload %s, %s",
 		o.download, wording.Count(count, "grade"), strings.Join(lists, "; "), upload, advice)
-	*notices = slices.Insert(*notices, 0, grading.Notice{Text: text, Decision: true})
+	*notices = slices.Insert(*notices, 0, rules.Notice{Text: text, Decision: true})
 }

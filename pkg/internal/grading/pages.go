@@ -1,4 +1,4 @@
-package pipeline
+package grading
 
 import (
 	"fmt"
@@ -24,7 +24,7 @@ import (
 // Pages are the feedback on a run.
 type Pages struct {
 	// Files are the class's page and the students', and Archives deliver those through Moodle.
-	Files, Archives []feedback.File
+	Files, Archives []report.File
 	// Table is a new table of points by hand.
 	Table []byte
 	// Uncompared are the exercises whose public solutions were not found.
@@ -34,13 +34,13 @@ type Pages struct {
 // Pages returns the feedback, given the folder of Faultline's sources and the path at which the
 // instructor gives points by hand.
 func (r *Run) Pages(root, marksPath string) (p Pages, err error) {
-	content := feedback.Class{Exercises: r.Book.Class.Exercises, Reports: r.Reports, Marks: r.marks, MarksPath: marksPath}
+	content := report.Class{Exercises: r.Book.Class.Exercises, Reports: r.Reports, Marks: r.marks, MarksPath: marksPath}
 	p, err = r.render(content, root, r.Book.ForFolders(asRules(r.marks)))
 	p.Table = content.Table()
 	return p, err
 }
 
-func (r *Run) render(content feedback.Class, root string, forMoodle []grade.Report) (p Pages, err error) {
+func (r *Run) render(content report.Class, root string, forMoodle []verdict.Report) (p Pages, err error) {
 	if p.Uncompared, err = r.addKnownCode(&content, root); err != nil {
 		return p, err
 	}
@@ -52,22 +52,22 @@ func (r *Run) render(content feedback.Class, root string, forMoodle []grade.Repo
 }
 
 // moodleArchives returns the zips with which Moodle delivers the students' pages.
-func (r *Run) moodleArchives(reports []grade.Report) ([]feedback.File, error) {
+func (r *Run) moodleArchives(reports []verdict.Report) ([]report.File, error) {
 	comments := slices.Clone(r.marks)
 	for i := range comments {
 		comments[i].Points = nil // the reports already have them
 	}
-	return feedback.MoodleArchives(r.request.Exercises, reports, comments)
+	return report.MoodleArchives(r.request.Exercises, reports, comments)
 }
 
 // addKnownCode adds the code that students got, and the code that anybody can find in
 // Faultline's repository, for each exercise that was graded. It returns the exercises whose
 // solutions root does not have.
-func (r *Run) addKnownCode(class *feedback.Class, root string) (uncompared []string, err error) {
+func (r *Run) addKnownCode(class *report.Class, root string) (uncompared []string, err error) {
 	class.HandedOut, class.Published = map[string][]similar.Cell{}, map[string][]similar.Work{}
 	for _, e := range r.request.Exercises {
 		own, isOwn := added.Of(e)
-		if quiz.Is(e) || own.Problem != nil || !slices.ContainsFunc(class.Reports, func(r grade.Report) bool { return r.Exercise == e.Name }) {
+		if quiz.Is(e) || own.Problem != nil || !slices.ContainsFunc(class.Reports, func(r verdict.Report) bool { return r.Exercise == e.Name }) {
 			continue
 		}
 		if ours, err := exercise.Find(course.Exercises, e.Name); err == nil {
@@ -81,7 +81,7 @@ func (r *Run) addKnownCode(class *feedback.Class, root string) (uncompared []str
 		if err != nil {
 			return nil, err
 		}
-		class.HandedOut[e.Name] = grade.Code(n)
+		class.HandedOut[e.Name] = verdict.Code(n)
 		if class.Published[e.Name], err = publishedCode(root, e); err != nil {
 			return nil, err
 		}
@@ -103,7 +103,7 @@ func publishedCode(root string, e *exercise.Exercise) ([]similar.Work, error) {
 	if err != nil {
 		return nil, err
 	}
-	source, err := grade.Extract(n, e)
+	source, err := verdict.Extract(n, e)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
@@ -111,7 +111,7 @@ func publishedCode(root string, e *exercise.Exercise) ([]similar.Work, error) {
 	if err != nil {
 		return nil, err
 	}
-	works := []similar.Work{{Student: "the published solution", Cells: grade.Code(n)}}
+	works := []similar.Work{{Student: "the published solution", Cells: verdict.Code(n)}}
 	for _, v := range versions {
 		// A version whose edits no longer fit the solution is reported by validate.
 		if code, err := v.Apply(version.Plain(source.Code)); err == nil && !v.Wrong() {

@@ -1,9 +1,9 @@
-// Package pipeline takes submissions to grades, for every command that grades. It prints
+// Package grading takes submissions to grades, for every command that grades. It prints
 // nothing: its results are reports, files and typed notices.
 //
 // A [Run] has the steps [Open], [Run.Collect], a [Judge], [Run.Read], [Run.GiveByHand] and
 // [Run.Pages]. A [Class] takes the same steps with the files of a class's folder.
-package pipeline
+package grading
 
 import (
 	"context"
@@ -46,14 +46,14 @@ type Request struct {
 type Run struct {
 	Book *gradebook.Book
 	// Reports are the grades. GiveByHand sets them.
-	Reports []grade.Report
+	Reports []verdict.Report
 	// Notices are what the steps have to say, apart from the Book's notices and the lists'.
-	Notices grading.Notices
+	Notices rules.Notices
 
 	request Request
 	lists   rosters
-	checked []grade.Report // without the points by hand
-	marks   feedback.Marks
+	checked []verdict.Report // without the points by hand
+	marks   report.Marks
 }
 
 // Open reads the class lists, and looks up the students that the course file names.
@@ -68,7 +68,7 @@ func Open(q Request) (*Run, error) {
 
 func (r *Run) options() (o gradebook.Options, err error) {
 	q := r.request
-	o = gradebook.Options{Course: q.Course, Table: q.Table, Worksheets: map[string]*class.List{}, Now: q.Now, WholeClass: q.WholeClass}
+	o = gradebook.Options{Course: q.Course, Table: q.Table, Worksheets: map[string]*roster.List{}, Now: q.Now, WholeClass: q.WholeClass}
 	o.Class.Exercises = q.Exercises
 	for _, name := range q.Only {
 		if o.Class.Only, err = exercise.Find(q.Exercises, name); err != nil {
@@ -89,8 +89,8 @@ func (r *Run) options() (o gradebook.Options, err error) {
 
 // late returns the deadlines and the late rule. A --deadline for all exercises replaces
 // all of the course file's deadlines.
-func (q Request) late() (class.Late, error) {
-	late, err := class.ParseLate(q.Deadlines, 0, func(name string) (string, error) {
+func (q Request) late() (roster.Late, error) {
+	late, err := roster.ParseLate(q.Deadlines, 0, func(name string) (string, error) {
 		e, err := exercise.Find(q.Exercises, name)
 		if err != nil {
 			return "", err
@@ -121,7 +121,7 @@ func (q Request) late() (class.Late, error) {
 }
 
 // Collect finds the submissions at the paths, and the earlier commits that could earn more.
-func (r *Run) Collect(ctx context.Context, paths []string) ([]grade.Submission, error) {
+func (r *Run) Collect(ctx context.Context, paths []string) ([]verdict.Submission, error) {
 	found, err := r.Book.Class.Collect(ctx, paths)
 	if err != nil {
 		return nil, err
@@ -135,7 +135,7 @@ func (r *Run) Collect(ctx context.Context, paths []string) ([]grade.Submission, 
 }
 
 // Read enters the verdicts of a [Judge] into the Book.
-func (r *Run) Read(verdicts []grade.Report) error {
+func (r *Run) Read(verdicts []verdict.Report) error {
 	if r.request.WholeClass || len(verdicts) > 1 {
 		verdicts = r.withoutBlankQuizzes(verdicts)
 	}

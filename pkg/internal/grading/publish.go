@@ -1,4 +1,4 @@
-package pipeline
+package grading
 
 import (
 	"bytes"
@@ -23,7 +23,7 @@ const (
 
 // Summary is what the class page begins with.
 type Summary struct {
-	feedback.Run
+	report.Run
 	Totals []Total
 }
 
@@ -50,7 +50,7 @@ func (c *Class) Publish(ctx context.Context, root string) (Summary, error) {
 	c.collectWrittenAnswers()
 	forMoodle := c.Book.AddFolders(c.Book.ForFolders(asRules(c.marks)), c.hasComment)
 	s := c.summary()
-	content := feedback.Class{Exercises: c.Book.Class.Exercises, Reports: c.Reports, Marks: c.marks, MarksPath: c.dir.Short(c.request.Course.ByHand.Text), Run: &s.Run}
+	content := report.Class{Exercises: c.Book.Class.Exercises, Reports: c.Reports, Marks: c.marks, MarksPath: c.dir.Short(c.request.Course.ByHand.Text), Run: &s.Run}
 	pages, err := c.render(content, root, forMoodle)
 	if err != nil {
 		return s, err
@@ -64,8 +64,8 @@ func (c *Class) Publish(ctx context.Context, root string) (Summary, error) {
 	return s, c.dir.Publish(c.files, c.Reports, c.earnings, c.lost)
 }
 
-func (c *Class) hasComment(r grade.Report) bool {
-	return slices.ContainsFunc(c.marks, func(m feedback.Mark) bool {
+func (c *Class) hasComment(r verdict.Report) bool {
+	return slices.ContainsFunc(c.marks, func(m report.Mark) bool {
 		return m.Comment != "" && m.Exercise == r.Exercise && (m.Student == r.Student || m.Student == r.Team)
 	})
 }
@@ -79,7 +79,7 @@ func (c *Class) summary() Summary {
 		s.Changes = []string{"no longer in the class: " + strings.Join(left, ", ")}
 	}
 	s.Changes = append(s.Changes, last.Changes(c.Reports)...)
-	var notices grading.Notices
+	var notices rules.Notices
 	notices.Add(c.MaterialNotices...)
 	notices.Add(c.Material.Regraded(c.Reports)...)
 	for _, unsettled := range folder.Unsettled(c.Reports) {
@@ -130,12 +130,12 @@ func (c *Class) writeTables() (err error) {
 	if len(c.Reports) == 0 {
 		return nil
 	}
-	enrolled := grade.Class{Exercises: c.Book.Class.Exercises, List: c.Book.Enrolled}
+	enrolled := verdict.Class{Exercises: c.Book.Class.Exercises, List: c.Book.Enrolled}
 	if c.files[folder.GradesFile], err = folder.Grades(enrolled, c.Reports); err != nil {
 		return err
 	}
 	var details bytes.Buffer
-	if err := grade.WriteCSV(&details, c.Reports); err != nil {
+	if err := verdict.WriteCSV(&details, c.Reports); err != nil {
 		return err
 	}
 	c.files[classDetails] = details.Bytes()
@@ -144,7 +144,7 @@ func (c *Class) writeTables() (err error) {
 
 // totals returns the exercises that have grades.
 func (c *Class) totals() (totals []Total) {
-	best := grade.Best(c.Reports)
+	best := verdict.Best(c.Reports)
 	for _, name := range c.request.Course.Names() {
 		var rows, graded, most int
 		var sum float64

@@ -1,4 +1,4 @@
-package pipeline
+package grading
 
 import (
 	"archive/zip"
@@ -33,8 +33,8 @@ const archiveSuffix = "_assignsubmission_file_"
 type quizFile struct {
 	path    string // relative to the folder
 	author  quiz.Student
-	written bool          // by an earlier run
-	owner   class.Student // on the class list
+	written bool           // by an earlier run
+	owner   roster.Student // on the class list
 }
 
 // Quizzes describes a folder with a graded quiz for each student.
@@ -54,13 +54,13 @@ type WrittenQuizzes struct {
 	Kept int
 	// Archive is the path of the zip for Moodle, or "".
 	Archive string
-	Notices grading.Notices
+	Notices rules.Notices
 }
 
 // AddedQuiz is a new notebook for a student.
 type AddedQuiz struct {
 	Path  string
-	Owner class.Student
+	Owner roster.Student
 }
 
 // Write writes the quizzes that the folder lacks. It never changes a quiz that is there,
@@ -124,7 +124,7 @@ func quizFileName(resit bool) string {
 }
 
 // quizSheet returns the table that has Moodle's numbers for the quiz, if it is a grading worksheet.
-func quizSheet(book *gradebook.Book) *class.List {
+func quizSheet(book *gradebook.Book) *roster.List {
 	return cmp.Or(book.Worksheets[quiz.Graded.Name], book.Class.List)
 }
 
@@ -170,7 +170,7 @@ var unsafeInName = regexp.MustCompile(`[^\pL\pM\pN@._-]+|^\.`)
 
 // QuizFolder names a folder after a student's ID, and marks it as taken. The names differ
 // even on a file system that ignores letter case.
-func QuizFolder(s class.Student, taken map[string]bool) string {
+func QuizFolder(s roster.Student, taken map[string]bool) string {
 	const longest = 50 // characters
 	letters := []rune(unsafeInName.ReplaceAllString(s.ID, "_"))
 	base := string(letters[:min(len(letters), longest)])
@@ -204,7 +204,7 @@ func (q Quizzes) writeArchive(result *WrittenQuizzes, book *gradebook.Book, file
 	switch {
 	case sheet.Worksheet() == nil:
 		return nil
-	case slices.ContainsFunc(sheet.Worksheet(), func(e class.Entry) bool { return e.Group != "" }):
+	case slices.ContainsFunc(sheet.Worksheet(), func(e roster.Entry) bool { return e.Group != "" }):
 		result.Notices.Decide("%s was not written, because the members of a group share their feedback files: use the worksheet of an assignment without groups", quizArchive)
 		return nil
 	}
@@ -247,12 +247,12 @@ func (q Quizzes) writeArchive(result *WrittenQuizzes, book *gradebook.Book, file
 }
 
 // archiveFolder returns Moodle's name for the files of a quiz's owner, or "" if the worksheet does not list that owner.
-func archiveFolder(book *gradebook.Book, owner class.Student, sheet *class.List) string {
+func archiveFolder(book *gradebook.Book, owner roster.Student, sheet *roster.List) string {
 	participants := book.AnonymousIn(sheet)
 	if participants == nil {
 		return book.FolderOf(owner, sheet)
 	}
-	if i := slices.IndexFunc(participants, func(e class.Entry) bool { return e.Student.ID == owner.ID }); i >= 0 {
+	if i := slices.IndexFunc(participants, func(e roster.Entry) bool { return e.Student.ID == owner.ID }); i >= 0 {
 		return participants[i].Folder
 	}
 	return ""

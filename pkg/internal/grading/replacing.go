@@ -1,4 +1,4 @@
-package pipeline
+package grading
 
 import (
 	"cmp"
@@ -21,11 +21,11 @@ type replacement struct {
 // replacements are indexed by the student or the team, and the exercise.
 type replacements map[[2]string]replacement
 
-func replacingLines(marks feedback.Marks) replacements {
+func replacingLines(marks report.Marks) replacements {
 	lines := replacements{}
 	for _, m := range marks {
 		if m.Points != nil && !m.Relative {
-			points := math.Round(100*(float64(*m.Points)+m.Fraction-grading.BonusOf(m))) / 100
+			points := math.Round(100*(float64(*m.Points)+m.Fraction-rules.BonusOf(m))) / 100
 			lines[[2]string{m.Student, m.Exercise}] = replacement{points, m.Comment}
 		}
 	}
@@ -33,7 +33,7 @@ func replacingLines(marks feedback.Marks) replacements {
 }
 
 // of returns the line that replaces a report's result.
-func (lines replacements) of(r grade.Report) (line replacement, found bool) {
+func (lines replacements) of(r verdict.Report) (line replacement, found bool) {
 	if line, found = lines[[2]string{r.Student, r.Exercise}]; !found {
 		line, found = lines[[2]string{r.Team, r.Exercise}]
 	}
@@ -53,7 +53,7 @@ func (c *Class) questionOvertakenLines() {
 		}
 	}
 	lines, earned := replacingLines(c.marks), c.earnedPoints()
-	for _, r := range grade.Best(c.Reports) {
+	for _, r := range verdict.Best(c.Reports) {
 		points := earned[[2]string{r.Student, r.Exercise}]
 		if points == nil {
 			continue
@@ -71,7 +71,7 @@ func (c *Class) questionOvertakenLines() {
 			}
 			if now.Points > max(line.points, now.Replaced) {
 				c.Notices.Decide("%s: the work in %s now earns %s points, but a line by hand gives %s: clear the line's points, or change its comment to keep them",
-					cmp.Or(r.From.Who.String(), r.Student), now.Number, grading.Number(now.Points), grading.Number(line.points))
+					cmp.Or(r.From.Who.String(), r.Student), now.Number, rules.Number(now.Points), rules.Number(line.points))
 			}
 		}
 		c.earnings = append(c.earnings, now)
@@ -81,7 +81,7 @@ func (c *Class) questionOvertakenLines() {
 // earnedPoints returns what each attempt earns with no lines but the marks of written answers, by
 // student and exercise.
 func (c *Class) earnedPoints() map[[2]string][]float64 {
-	written := slices.DeleteFunc(slices.Clone(c.marks), func(m feedback.Mark) bool {
+	written := slices.DeleteFunc(slices.Clone(c.marks), func(m report.Mark) bool {
 		_, _, isWritten := c.Book.WrittenShare(m.Exercise)
 		return !isWritten
 	})

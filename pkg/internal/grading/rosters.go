@@ -1,4 +1,4 @@
-package pipeline
+package grading
 
 import (
 	"errors"
@@ -13,15 +13,15 @@ import (
 )
 
 // rosters are the class lists of a run, by path.
-type rosters map[string]*class.List
+type rosters map[string]*roster.List
 
-func (lists rosters) read(path string) (*class.List, error) {
+func (lists rosters) read(path string) (*roster.List, error) {
 	if lists[path] == nil {
 		data, err := os.ReadFile(path)
 		if err != nil {
 			return nil, fmt.Errorf("the class list cannot be read: %w", err)
 		}
-		list, err := class.ReadList(data)
+		list, err := roster.ReadList(data)
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", path, err)
 		}
@@ -63,7 +63,7 @@ func (lists rosters) readAll(o *gradebook.Options, flag string) (err error) {
 
 // ListNotices returns what the instructor should check about the lists. Matching files with a
 // list and filling it in may add to them.
-func (r *Run) ListNotices() (notices grading.Notices) {
+func (r *Run) ListNotices() (notices rules.Notices) {
 	for _, path := range slices.Sorted(maps.Keys(r.lists)) {
 		if r.lists[path].Guessed {
 			notices.Note("%s is neither UTF-8 nor UTF-16: accents in names may be wrong.", path)

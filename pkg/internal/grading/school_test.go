@@ -1,4 +1,4 @@
-package pipeline
+package grading
 
 import (
 	"context"
@@ -196,11 +196,11 @@ func earning(score int) string {
 }
 
 // judge marks quizzes, and reads the made-up score of any other notebook.
-func judge(ctx context.Context, exercises []*exercise.Exercise, submissions []grade.Submission) ([]grade.Report, error) {
-	g := grade.Grader{Exercises: exercises, Secret: "four or more words"}
-	g.Intercept = func(n *notebook.Notebook, e *exercise.Exercise, _ func() grade.Report) grade.Report {
+func judge(ctx context.Context, exercises []*exercise.Exercise, submissions []verdict.Submission) ([]verdict.Report, error) {
+	g := verdict.Grader{Exercises: exercises, Secret: "four or more words"}
+	g.Intercept = func(n *notebook.Notebook, e *exercise.Exercise, _ func() verdict.Report) verdict.Report {
 		score, _ := strconv.Atoi(n.Cells[0].Source)
-		return grade.Report{Exercise: e.Name, Score: score, MaxScore: e.Max(), Checks: []grade.Check{{Name: "all", Points: score, Passed: true}}}
+		return verdict.Report{Exercise: e.Name, Score: score, MaxScore: e.Max(), Checks: []verdict.Check{{Name: "all", Points: score, Passed: true}}}
 	}
 	return g.Grade(ctx, submissions)
 }

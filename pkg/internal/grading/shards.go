@@ -1,4 +1,4 @@
-package pipeline
+package grading
 
 import (
 	"cmp"
@@ -39,24 +39,24 @@ type Verdict struct {
 	Unknown         string `json:",omitempty"`
 }
 
-// storedCheck has the fields of a grade.Check that its own JSON leaves out.
+// storedCheck has the fields of a verdict.Check that its own JSON leaves out.
 type storedCheck struct {
-	Check              grade.Check
+	Check              verdict.Check
 	Happened, Expected string
 	Lines              []string
 	Drawing            nb.Output
 	At                 time.Duration
 }
 
-func storeVerdict(r grade.Report) Verdict {
-	return Verdict{r.Score, r.MaxScore, convert.All(r.Checks, func(c grade.Check) storedCheck {
+func storeVerdict(r verdict.Report) Verdict {
+	return Verdict{r.Score, r.MaxScore, convert.All(r.Checks, func(c verdict.Check) storedCheck {
 		return storedCheck{c, c.Happened, c.Expected, c.Lines, c.Drawing, c.At}
 	}), r.Error, r.Note, r.Stopped, r.Unknown}
 }
 
-func (v Verdict) report(e *exercise.Exercise) grade.Report {
-	return grade.Report{Exercise: e.Name, Score: v.Score, MaxScore: v.MaxScore, Error: v.Error, Note: v.Note, Stopped: v.Stopped, Unknown: v.Unknown,
-		Checks: convert.All(v.Checks, func(s storedCheck) grade.Check {
+func (v Verdict) report(e *exercise.Exercise) verdict.Report {
+	return verdict.Report{Exercise: e.Name, Score: v.Score, MaxScore: v.MaxScore, Error: v.Error, Note: v.Note, Stopped: v.Stopped, Unknown: v.Unknown,
+		Checks: convert.All(v.Checks, func(s storedCheck) verdict.Check {
 			c := s.Check
 			c.Happened, c.Expected, c.Lines, c.Drawing, c.At = s.Happened, s.Expected, s.Lines, s.Drawing, s.At
 			return c
@@ -73,7 +73,7 @@ func hashOf(v any) string {
 }
 
 // Work identifies the grading of a class with a secret. It also returns the hash of each submission.
-func (r *Run) Work(ctx context.Context, words string, submissions []grade.Submission) (shard.Work, []string, error) {
+func (r *Run) Work(ctx context.Context, words string, submissions []verdict.Submission) (shard.Work, []string, error) {
 	var courseFile []byte
 	if path := r.Book.Course.Path; path != "" {
 		var err error
@@ -110,12 +110,12 @@ func (r *Run) Work(ctx context.Context, words string, submissions []grade.Submis
 }
 
 // Verdicts judges the submissions of a shard. It fails if the grader itself failed on one.
-func (s Sandbox) Verdicts(ctx context.Context, exercises []*exercise.Exercise, submissions []grade.Submission) (map[string]Verdict, error) {
+func (s Sandbox) Verdicts(ctx context.Context, exercises []*exercise.Exercise, submissions []verdict.Submission) (map[string]Verdict, error) {
 	var mutex sync.Mutex
 	verdicts := map[string]Verdict{}
-	reports, err := s.judge(ctx, exercises, submissions, func(g *grade.Grader) {
+	reports, err := s.judge(ctx, exercises, submissions, func(g *verdict.Grader) {
 		g.Remember, g.Draw, g.Debug = true, true, false // the merge may be asked for feedback
-		g.Intercept = func(n *notebook.Notebook, e *exercise.Exercise, judge func() grade.Report) grade.Report {
+		g.Intercept = func(n *notebook.Notebook, e *exercise.Exercise, judge func() verdict.Report) verdict.Report {
 			key, r := verdictKey(n, e), judge()
 			mutex.Lock()
 			defer mutex.Unlock()
@@ -136,10 +136,10 @@ func shardKey(words string) []byte {
 }
 
 // Share returns the submissions that a shard judges, given the hashes from [Run.Work].
-func Share(s shard.Shard, submissions []grade.Submission, hashes []string) []grade.Submission {
+func Share(s shard.Shard, submissions []verdict.Submission, hashes []string) []verdict.Submission {
 	// Dealing out sorted hashes does not depend on the order of the paths, and keeps copies together.
 	distinct := slices.Compact(slices.Sorted(slices.Values(hashes)))
-	var own []grade.Submission
+	var own []verdict.Submission
 	for i, hash := range hashes {
 		if item, _ := slices.BinarySearch(distinct, hash); s.Owns(item) {
 			own = append(own, submissions[i])
@@ -149,20 +149,20 @@ func Share(s shard.Shard, submissions []grade.Submission, hashes []string) []gra
 }
 
 // Merge is Judge with the verdicts of the shards. It compiles nothing.
-func (s Sandbox) Merge(ctx context.Context, exercises []*exercise.Exercise, submissions []grade.Submission, verdicts map[string]Verdict) ([]grade.Report, error) {
-	grader, err := grade.Open(ctx, s.Root, []*exercise.Exercise{quiz.Graded}) // a grader of quizzes has no sandbox
+func (s Sandbox) Merge(ctx context.Context, exercises []*exercise.Exercise, submissions []verdict.Submission, verdicts map[string]Verdict) ([]verdict.Report, error) {
+	grader, err := verdict.Open(ctx, s.Root, []*exercise.Exercise{quiz.Graded}) // a grader of quizzes has no sandbox
 	if err != nil {
 		return nil, err
 	}
 	grader.Exercises, grader.Secret = exercises, s.Secret
-	grader.Intercept = func(n *notebook.Notebook, e *exercise.Exercise, _ func() grade.Report) grade.Report {
+	grader.Intercept = func(n *notebook.Notebook, e *exercise.Exercise, _ func() verdict.Report) verdict.Report {
 		if v, known := verdicts[verdictKey(n, e)]; known {
 			return v.report(e)
 		}
-		return grade.Report{Broken: true}
+		return verdict.Report{Broken: true}
 	}
 	reports, err := grader.Grade(ctx, submissions)
-	if i := slices.IndexFunc(reports, func(r grade.Report) bool { return r.Broken }); err == nil && i >= 0 {
+	if i := slices.IndexFunc(reports, func(r verdict.Report) bool { return r.Broken }); err == nil && i >= 0 {
 		return nil, fmt.Errorf("no shard has a verdict on %s, so it has changed or been renamed since: run the shards again", reports[i].Submission)
 	}
 	return reports, err

@@ -1,4 +1,4 @@
-package pipeline
+package grading
 
 import (
 	"bytes"
@@ -25,9 +25,9 @@ func (c *Class) writeUploads() error {
 	if err != nil {
 		return err
 	}
-	best := grade.Best(c.Reports)
+	best := verdict.Best(c.Reports)
 	for _, a := range c.Book.Assignments() {
-		own := slices.DeleteFunc(slices.Clone(best), func(r grade.Report) bool { return !slices.Contains(a.Exercises, r.Exercise) })
+		own := slices.DeleteFunc(slices.Clone(best), func(r verdict.Report) bool { return !slices.Contains(a.Exercises, r.Exercise) })
 		u := upload{Class: c, record: record, kind: "worksheet", grades: own}
 		u.write("moodle-"+strings.Join(convert.All(a.Exercises, folder.Number), "-"), a.Sheet, a.Rivals)
 	}
@@ -42,8 +42,8 @@ func (c *Class) writeUploads() error {
 type upload struct {
 	*Class
 	record *folder.Uploads
-	kind   string         // see [folder.Place]
-	grades []grade.Report // one for each student and exercise
+	kind   string           // see [folder.Place]
+	grades []verdict.Report // one for each student and exercise
 
 	origin folder.Place // has the fields that all places in this upload share
 	// overdue collects the grades that an earlier run has written, and that a later download lacks.
@@ -99,26 +99,26 @@ func (u upload) write(name string, sheet gradebook.Sheet, rivals []gradebook.She
 	for n := 2; u.files[path] != nil; n++ {
 		path = fmt.Sprintf("%s/%s-%d.csv", classUploads, name, n)
 	}
-	entries := map[[2]string]grading.Entry{}
+	entries := map[[2]string]rules.Entry{}
 	for _, r := range u.grades {
 		entry := r.Entry()
 		if own := u.Material.Find(r.Exercise); own != nil && own.Problem != nil { // not even its maximum is known
-			entry = grading.Entry{State: grading.Unknown}
+			entry = rules.Entry{State: rules.Unknown}
 		}
 		entries[[2]string{r.Student, r.Exercise}] = entry
 	}
 	if u.record.IsNew { // earlier releases kept no record, but their last grades are known
 		last, _ := u.dir.LastRun().Follow(u.present)
-		u.visit(sheet, last.Entries(), func(p folder.Place, cell grading.Cell) { u.record.Add(p, cell.New, folder.Written) })
+		u.visit(sheet, last.Entries(), func(p folder.Place, cell rules.Cell) { u.record.Add(p, cell.New, folder.Written) })
 	}
 	downloads := map[string][]shown{}
 	for i, s := range sheets {
-		u.visit(s, entries, func(p folder.Place, cell grading.Cell) {
+		u.visit(s, entries, func(p folder.Place, cell rules.Cell) {
 			downloads[fmt.Sprint(p)] = append(downloads[fmt.Sprint(p)], shown{text: cell.Old, path: s.Path, download: ages[i]})
 		})
 	}
 	var data bytes.Buffer
-	notices, err := u.fill(&data, sheet, entries, func(p folder.Place, cell grading.Cell) string { return u.choose(p, cell, downloads[fmt.Sprint(p)]) })
+	notices, err := u.fill(&data, sheet, entries, func(p folder.Place, cell rules.Cell) string { return u.choose(p, cell, downloads[fmt.Sprint(p)]) })
 	if err != nil {
 		u.Notices.Decide("%s gives no upload file: %v", sheet.Path, err)
 		return
@@ -129,13 +129,13 @@ func (u upload) write(name string, sheet gradebook.Sheet, rivals []gradebook.She
 		u.Notices.Decide("%s has no row for %s, so %s lacks their grades: download it again, unless they belong to another section; take those who have left off the class list", sheet.Path, strings.Join(absent, ", "), path)
 	}
 	for _, notice := range notices {
-		u.Notices.Add(grading.Notice{Text: path + ": " + notice.Text, Decision: notice.Decision})
+		u.Notices.Add(rules.Notice{Text: path + ": " + notice.Text, Decision: notice.Decision})
 	}
 }
 
 // visit calls see for each cell that fill would write.
-func (u upload) visit(sheet gradebook.Sheet, entries map[[2]string]grading.Entry, see func(folder.Place, grading.Cell)) {
-	_, _ = u.fill(io.Discard, sheet, entries, func(p folder.Place, cell grading.Cell) string { // write reports the problems of the latest table
+func (u upload) visit(sheet gradebook.Sheet, entries map[[2]string]rules.Entry, see func(folder.Place, rules.Cell)) {
+	_, _ = u.fill(io.Discard, sheet, entries, func(p folder.Place, cell rules.Cell) string { // write reports the problems of the latest table
 		see(p, cell)
 		return cell.Old
 	})
@@ -143,21 +143,21 @@ func (u upload) visit(sheet gradebook.Sheet, entries map[[2]string]grading.Entry
 
 // fill writes a table with entries, which are given by student and exercise. The rows of other
 // people stay as they are.
-func (u upload) fill(w io.Writer, sheet gradebook.Sheet, entries map[[2]string]grading.Entry, choose func(folder.Place, grading.Cell) string) (grading.Notices, error) {
-	var columns []class.Column
+func (u upload) fill(w io.Writer, sheet gradebook.Sheet, entries map[[2]string]rules.Entry, choose func(folder.Place, rules.Cell) string) (rules.Notices, error) {
+	var columns []roster.Column
 	for _, e := range u.Book.Class.Exercises {
-		if slices.ContainsFunc(u.grades, func(r grade.Report) bool { return r.Exercise == e.Name }) {
-			columns = append(columns, class.Column{Exercise: e.Name, Most: e.Max()})
+		if slices.ContainsFunc(u.grades, func(r verdict.Report) bool { return r.Exercise == e.Name }) {
+			columns = append(columns, roster.Column{Exercise: e.Name, Most: e.Max()})
 		}
 	}
 	places, _ := u.rows(sheet.List)
-	entry := func(student, column int) grading.Entry {
+	entry := func(student, column int) rules.Entry {
 		if p, ok := places[sheet.List.Students[student].ID]; ok {
 			return entries[[2]string{p.Student, columns[column].Exercise}]
 		}
-		return grading.Entry{State: grading.Unknown}
+		return rules.Entry{State: rules.Unknown}
 	}
-	return sheet.List.Upload(w, columns, entry, func(cell grading.Cell) string {
+	return sheet.List.Upload(w, columns, entry, func(cell rules.Cell) string {
 		p, ok := places[sheet.List.Students[cell.Student].ID]
 		if !ok {
 			return cell.Old
@@ -169,7 +169,7 @@ func (u upload) fill(w io.Writer, sheet gradebook.Sheet, entries map[[2]string]g
 
 // rows returns our students by their IDs in a table, and the names of those who have work or
 // points but no row.
-func (u upload) rows(list *class.List) (places map[string]folder.Place, absent []string) {
+func (u upload) rows(list *roster.List) (places map[string]folder.Place, absent []string) {
 	places = map[string]folder.Place{}
 	for _, r := range u.grades {
 		name := cmp.Or(r.From.Who.String(), r.Student)
@@ -184,7 +184,7 @@ func (u upload) rows(list *class.List) (places map[string]folder.Place, absent [
 	return places, absent
 }
 
-func rowOf(r grade.Report, roster, list *class.List) (class.Student, bool) {
+func rowOf(r verdict.Report, roster, list *roster.List) (roster.Student, bool) {
 	if roster != nil && r.From.Who.ID != "" {
 		return list.Same(r.From.Who, roster)
 	}
@@ -196,7 +196,7 @@ func rowOf(r grade.Report, roster, list *class.List) (class.Student, bool) {
 
 // choose returns the text of a cell. It replaces only an empty cell, a grade that we wrote, or an
 // accepted grade for which there are new points by hand.
-func (u upload) choose(p folder.Place, cell grading.Cell, downloads []shown) string {
+func (u upload) choose(p folder.Place, cell rules.Cell, downloads []shown) string {
 	latest := slices.MaxFunc(downloads, func(a, b shown) int {
 		return cmp.Compare(u.record.Recency(p, folder.Normal(a.text)), u.record.Recency(p, folder.Normal(b.text)))
 	})
@@ -228,9 +228,9 @@ func (u upload) choose(p folder.Place, cell grading.Cell, downloads []shown) str
 }
 
 // replace returns our grade for a cell that may be overwritten, or "" if there is none to write.
-func (u upload) replace(p folder.Place, cell grading.Cell, theirs string) string {
+func (u upload) replace(p folder.Place, cell rules.Cell, theirs string) string {
 	u.record.Add(p, theirs, folder.Arrived)
-	if n, _ := table.Number(theirs); cell.State == grading.Missing && n > 0 && !u.record.IsReplaceable(p, theirs) {
+	if n, _ := table.Number(theirs); cell.State == rules.Missing && n > 0 && !u.record.IsReplaceable(p, theirs) {
 		cell.New = "" // a download may have been removed by mistake
 	}
 	if cell.New != "" {
@@ -238,34 +238,34 @@ func (u upload) replace(p folder.Place, cell grading.Cell, theirs string) string
 		return cell.New
 	}
 	if theirs != "" {
-		advice := map[grading.State]string{
-			grading.Unknown: "the points are now unknown",
-			grading.Missing: "this run has no work of the student: put the file back, or give 0 by hand",
-			grading.Pending: "there is no grade yet: remove it on the platform",
-			grading.Excused: "the student is excused: remove it on the platform, and download the table again",
+		advice := map[rules.State]string{
+			rules.Unknown: "the points are now unknown",
+			rules.Missing: "this run has no work of the student: put the file back, or give 0 by hand",
+			rules.Pending: "there is no grade yet: remove it on the platform",
+			rules.Excused: "the student is excused: remove it on the platform, and download the table again",
 		}[cell.State]
 		text := fmt.Sprintf("%s, %s: the platform keeps the earlier %s, although %s", p.Name, strings.Join(p.Exercises, " and "), theirs, advice)
 		// An own exercise has one decision for all the grades that it makes unknown.
 		isOwn := slices.ContainsFunc(p.Exercises, func(number string) bool { return u.Material.Find(number) != nil })
-		isDecided := cell.State == grading.Pending || cell.State == grading.Unknown && isOwn
-		u.Notices.Add(grading.Notice{Text: text, Decision: !isDecided})
-	} else if cell.State == grading.Excused {
+		isDecided := cell.State == rules.Pending || cell.State == rules.Unknown && isOwn
+		u.Notices.Add(rules.Notice{Text: text, Decision: !isDecided})
+	} else if cell.State == rules.Excused {
 		u.Notices.Note("%s is excused from %s, so the upload has no grade: if the platform already has one, remove it there", p.Name, strings.Join(p.Exercises, " and "))
 	}
 	return ""
 }
 
 // agrees reports whether the platform has our grade, as nearly as points with two decimals allow.
-func agrees(theirs string, cell grading.Cell) bool {
+func agrees(theirs string, cell rules.Cell) bool {
 	a, isNumber := table.Number(theirs)
 	if b, ok := table.Number(cell.New); ok && isNumber {
 		return math.Abs(a-b) <= 0.00501*cell.Scale
 	}
-	return cell.State == grading.Excused && theirs == grading.ExcusedText
+	return cell.State == rules.Excused && theirs == rules.ExcusedText
 }
 
 // keep records a grade that somebody else has entered, and asks for a decision.
-func (u upload) keep(p folder.Place, cell grading.Cell, latest shown, downloads []shown) {
+func (u upload) keep(p folder.Place, cell rules.Cell, latest shown, downloads []shown) {
 	theirs := folder.Normal(latest.text)
 	var rivalry string
 	for _, other := range downloads {
@@ -280,8 +280,8 @@ func (u upload) keep(p folder.Place, cell grading.Cell, latest shown, downloads 
 	u.record.Add(p, theirs, folder.Kept)
 	points := "the points"
 	if n, ok := table.Number(theirs); ok {
-		points = grading.Number(n / cell.Scale)
-	} else if theirs == grading.ExcusedText {
+		points = rules.Number(n / cell.Scale)
+	} else if theirs == rules.ExcusedText {
 		points = theirs
 	}
 	if len(p.Exercises) > 1 {

@@ -1,4 +1,4 @@
-package pipeline
+package grading
 
 import (
 	"cmp"
@@ -64,7 +64,7 @@ func (c *Class) listForMarks(own *material.Own, path string) (text string) {
 // listForBonus returns the text of the file at path, for answers that can only earn a bonus.
 func (c *Class) listForBonus(own *material.Own, path string) (text string) {
 	var unmarked []string
-	for _, r := range grade.Best(c.Reports) {
+	for _, r := range verdict.Best(c.Reports) {
 		if r.Exercise != own.Name {
 			continue
 		}
@@ -92,14 +92,14 @@ func listed(heading, answer string) string {
 }
 
 // linesForMarks returns a report for each line that the table of points by hand needs for written answers.
-func (c *Class) linesForMarks() (lines []grade.Report) {
+func (c *Class) linesForMarks() (lines []verdict.Report) {
 	for _, e := range c.request.Course.Exercises {
 		if e.Written == 0 {
 			continue
 		}
 		for _, a := range c.Book.WrittenAnswers(e.Name, asRules(c.marks)) {
 			if a.NeedsMark {
-				lines = append(lines, grade.Report{Student: a.Owner, Exercise: c.lineOf(a), From: grade.Submission{Who: a.Who}})
+				lines = append(lines, verdict.Report{Student: a.Owner, Exercise: c.lineOf(a), From: verdict.Submission{Who: a.Who}})
 			}
 		}
 	}
@@ -109,7 +109,7 @@ func (c *Class) linesForMarks() (lines []grade.Report) {
 // lineOf returns the name of the line for an answer. If the table has one, that keeps the maximum that it was written with.
 func (c *Class) lineOf(a gradebook.WrittenAnswer) string {
 	for _, m := range c.marks {
-		if line, ok := grading.WrittenFor(m.Exercise); ok && m.Student == a.Owner && line.Number == a.Line.Number && line.Tag == a.Line.Tag {
+		if line, ok := rules.WrittenFor(m.Exercise); ok && m.Student == a.Owner && line.Number == a.Line.Number && line.Tag == a.Line.Tag {
 			return m.Exercise
 		}
 	}
@@ -118,7 +118,7 @@ func (c *Class) lineOf(a gradebook.WrittenAnswer) string {
 
 // mayBeMisplaced reports whether a line would replace a whole grade by a number that may be meant for its
 // written answer. It then asks about the line.
-func (r *Run) mayBeMisplaced(file HandFile, m feedback.Mark) bool {
+func (r *Run) mayBeMisplaced(file HandFile, m report.Mark) bool {
 	if m.Points == nil || m.Relative || m.Comment != "" {
 		return false
 	}
@@ -127,13 +127,13 @@ func (r *Run) mayBeMisplaced(file HandFile, m feedback.Mark) bool {
 		return false
 	}
 	r.Notices.Decide("%s, line %d, for %s, is not used: its %s would replace the whole grade. If it is the mark of the written answer, move it to the line whose exercise begins with written%s; otherwise add a comment to confirm it",
-		file.Path, m.Line, cmp.Or(m.Name, m.Student), grading.Number(points), folder.Number(m.Exercise))
+		file.Path, m.Line, cmp.Or(m.Name, m.Student), rules.Number(points), folder.Number(m.Exercise))
 	return true
 }
 
 // acceptsMark reports whether a line that marks a written answer can be used, and otherwise says why not.
-func (r *Run) acceptsMark(file HandFile, m feedback.Mark, share int) bool {
-	line, _ := grading.WrittenFor(m.Exercise)
+func (r *Run) acceptsMark(file HandFile, m report.Mark, share int) bool {
+	line, _ := rules.WrittenFor(m.Exercise)
 	most := cmp.Or(line.OutOf, share)
 	var reason string
 	switch {

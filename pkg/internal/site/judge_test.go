@@ -152,12 +152,12 @@ func TestOneJudge(t *testing.T) {
 	}
 }
 
-func passedByGrader(t *testing.T, grader *grade.Grader, n *notebook.Notebook, points int) (passed []string) {
+func passedByGrader(t *testing.T, grader *verdict.Grader, n *notebook.Notebook, points int) (passed []string) {
 	path := filepath.Join(t.TempDir(), "04b-lamport-clock.ipynb")
 	if err := n.Write(path); err != nil {
 		t.Fatal(err)
 	}
-	reports, err := grader.Grade(t.Context(), []grade.Submission{{Name: path, Path: path}})
+	reports, err := grader.Grade(t.Context(), []verdict.Submission{{Name: path, Path: path}})
 	if err != nil || !reports[0].Judged() || reports[0].Score != points {
 		t.Fatalf("want %d points from the grader, got %+v (%v)", points, reports, err)
 	}
@@ -236,8 +236,8 @@ func TestNoExerciseIsRefused(t *testing.T) {
 	}
 }
 
-func judges(t *testing.T, root string) (*grade.Grader, *toolchain.Toolchain) {
-	grader, err := grade.Open(t.Context(), root, judged)
+func judges(t *testing.T, root string) (*verdict.Grader, *toolchain.Toolchain) {
+	grader, err := verdict.Open(t.Context(), root, judged)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/course"
-	"github.com/faultline-go/faultline/pkg/internal/course/leak"
+	"github.com/faultline-go/faultline/pkg/internal/course/handout"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 )
@@ -57,7 +57,7 @@ func TestTheSiteHasNoSolution(t *testing.T) {
 		t.Fatal(err)
 	}
 	put("planted.ipynb", solution)
-	found, err := leak.Find(root, os.DirFS(dir))
+	found, err := handout.FindLeaks(root, os.DirFS(dir))
 	if err != nil || len(found) != 1 || !strings.HasPrefix(found[0], "planted.ipynb ") {
 		t.Errorf("only planted.ipynb should contain a solution (%v):\n%s", err, strings.Join(found, "\n"))
 	}

@@ -1,6 +1,4 @@
-// Package offline gives a folder of static files a version, and a service worker
-// that keeps a verified copy of that version in the browser. Start with [Write].
-package offline
+package site
 
 import (
 	"crypto/sha256"
@@ -29,9 +27,9 @@ type manifest struct {
 	Files   map[string]string `json:"files"` // the first eight bytes of each file's SHA-256, by path
 }
 
-// Write adds the manifest and the service worker to the site in dir, or updates them.
+// WriteOffline adds the manifest and the service worker to the site in dir, or updates them.
 // The worker's source comes from the module at root.
-func Write(root, dir string) error {
+func WriteOffline(root, dir string) error {
 	script, err := frontend.Bundler{Root: root}.Script("hosts/site/serviceworker.js")
 	if err != nil {
 		return err

@@ -1,4 +1,4 @@
-package offline
+package site
 
 import (
 	"os"
@@ -14,7 +14,7 @@ func TestEveryChangeIsANewVersion(t *testing.T) {
 		if err := os.WriteFile(filepath.Join(dir, "a.ipynb"), []byte(text), 0o644); err != nil {
 			t.Fatal(err)
 		}
-		if err := Write("../../../..", dir); err != nil {
+		if err := WriteOffline("../../..", dir); err != nil {
 			t.Fatal(err)
 		}
 		script, _ := os.ReadFile(filepath.Join(dir, workerFile))

@@ -18,7 +18,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
 	"github.com/faultline-go/faultline/pkg/internal/site/kernel"
 	"github.com/faultline-go/faultline/pkg/internal/site/prebuilt"
-	"github.com/faultline-go/faultline/pkg/internal/source/chartlibs"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/internal/system/parallel"
 	"github.com/faultline-go/faultline/pkg/lab/jupyter"
@@ -113,7 +112,7 @@ func (b *builder) packages(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	ours = slices.Concat(ours, own, chartlibs.Packages)
+	ours = slices.Concat(ours, own, layout.ChartPackages)
 	standard, err := b.goCommand(ctx, "list", "std")
 	if err != nil {
 		return err

@@ -1,8 +1,6 @@
 // Package site builds the laboratory as a folder for any static web server:
 // JupyterLite, the course, Go's compiler and linker as WebAssembly, and the lessons as
 // plain pages. Start with [Build]; docs/internals/architecture.md has a map of the front end.
-//
-// This package is part of Faultline's tooling and is not meant to be imported.
 package site
 
 import (
@@ -21,7 +19,6 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/course/handout"
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
-	"github.com/faultline-go/faultline/pkg/internal/site/offline"
 	"github.com/faultline-go/faultline/pkg/internal/site/reader"
 	"github.com/faultline-go/faultline/pkg/internal/source/bundle"
 	"github.com/faultline-go/faultline/pkg/lab/jupyter"
@@ -61,7 +58,7 @@ func Build(ctx context.Context, h jupyter.Home, dir string, class Class, out io.
 		if err := writePages(ctx, h, dir, class, list, pako, out); err != nil {
 			return err
 		}
-		if err := offline.Write(h.Root, dir); err != nil {
+		if err := WriteOffline(h.Root, dir); err != nil {
 			return err
 		}
 		size, err = measure(dir)

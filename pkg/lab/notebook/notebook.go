@@ -5,6 +5,9 @@
 // is written is, byte for byte, what Jupyter's own nbformat writes, so that
 // reading and writing a notebook saved by Jupyter changes nothing.
 //
+// [ExerciseOf] tells from a notebook's text which exercise it is, because tools remove metadata.
+// The front end does the same in recognise.js, and both are tested with testdata/notebooks.json.
+//
 // This package is part of Faultline's tooling and is not meant to be imported.
 package notebook
 

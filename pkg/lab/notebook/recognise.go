@@ -1,8 +1,4 @@
-// Package recognise tells from a notebook's text which exercise it is, because tools remove metadata.
-//
-// The front end does the same in pkg/internal/viewer/web/src/components/exercise/recognise.js, and both are
-// tested with testdata/notebooks.json.
-package recognise
+package notebook
 
 import (
 	"regexp"
@@ -19,9 +15,9 @@ var (
 	title      = regexp.MustCompile(`(?m)^# (\d\d[a-z]) · `)
 )
 
-// Exercise returns the number, such as "04b", of the exercise whose cells have these texts, or "" if
+// ExerciseOf returns the number, such as "04b", of the exercise whose cells have these texts, or "" if
 // they are no exercise's. An instructor's exercise has the number in its checks, and any other in its title.
-func Exercise(sources []string) string {
+func ExerciseOf(sources []string) string {
 	text := "\n" + strings.Join(sources, "\n")
 	if m := addedCheck.FindStringSubmatch(text); m != nil {
 		return m[1]

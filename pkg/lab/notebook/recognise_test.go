@@ -1,4 +1,4 @@
-package recognise
+package notebook
 
 import (
 	"encoding/json"
@@ -19,7 +19,7 @@ func TestExercise(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, c := range cases {
-		if got := Exercise(c.Sources); got != c.Want {
+		if got := ExerciseOf(c.Sources); got != c.Want {
 			t.Errorf("%s: got %q, want %q", c.Name, got, c.Want)
 		}
 	}

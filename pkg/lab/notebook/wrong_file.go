@@ -1,4 +1,4 @@
-package recognise
+package notebook
 
 import (
 	"encoding/json"
@@ -10,15 +10,15 @@ import (
 // WrongFile explains what to hand in instead, if a file is one that the lab saves besides notebooks.
 // Otherwise it returns nil. The data must be UTF-8.
 func WrongFile(data []byte) error {
-	if kind := Kind(data); kind != "" {
+	if kind := FileKind(data); kind != "" {
 		return Instead(kind, "the exercise's notebook (.ipynb)")
 	}
 	return nil
 }
 
-// Kind describes a file that the lab saves besides notebooks. It returns "" for any other file.
-func Kind(data []byte) string {
-	if _, isBackup := Backup(data); isBackup {
+// FileKind describes a file that the lab saves besides notebooks. It returns "" for any other file.
+func FileKind(data []byte) string {
+	if _, isBackup := BackupPaths(data); isBackup {
 		return "the backup from Save all my work"
 	}
 	if HasCheck(string(data)) {
@@ -32,8 +32,8 @@ func Instead(kind, notebook string) error {
 	return errors.New("it is " + kind + ", which cannot be graded: the file to hand in is " + notebook + ", from File → Download")
 }
 
-// Backup returns the paths of the notebooks in a file from Save all my work.
-func Backup(data []byte) (paths []string, isBackup bool) {
+// BackupPaths returns the paths of the notebooks in a file from Save all my work.
+func BackupPaths(data []byte) (paths []string, isBackup bool) {
 	var backup struct {
 		Format int `json:"faultline_work"`
 		Files  []struct{ Path string }

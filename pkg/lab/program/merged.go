@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/lab/recognise"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 // This file recovers an exercise's declarations from cells that have been merged or split,
@@ -64,7 +64,7 @@ func parsesUntangled(source string) bool {
 // untangle returns a merged cell with only its declarations, which keep their lines, and its checks below them.
 // The advice completes a sentence about the cell. It is empty if the source is returned unchanged.
 func untangle(source string, isText bool) (code, advice string) {
-	if !startsDeclaration.MatchString(source) && !recognise.HasCheck(source) {
+	if !startsDeclaration.MatchString(source) && !notebook.HasCheck(source) {
 		return source, ""
 	}
 	cell := Read(0, source)
@@ -86,7 +86,7 @@ func untangle(source string, isText bool) (code, advice string) {
 		case b.kind == declarationBlock && isBelow && (isTrailing(blocks[i:], parses) || !parses && strings.HasPrefix(text, "func ")):
 			keep = true
 			advice = "has declarations below its line `%%`. They are graded anyway; move them above that line, or into a cell of their own."
-		case b.kind == mainBlock && recognise.HasCheck(text):
+		case b.kind == mainBlock && notebook.HasCheck(text):
 			checks = append(checks, b.lines...)
 		}
 		if !keep {

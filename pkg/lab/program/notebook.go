@@ -12,7 +12,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 	"github.com/faultline-go/faultline/pkg/lab/carry"
-	"github.com/faultline-go/faultline/pkg/lab/recognise"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 // Notebook is a notebook as the reader sees it, whether or not its cells have been run.
@@ -73,7 +73,7 @@ func NotebookOf(entry any) *Notebook {
 			Carried: carry.In(member[map[string]any](cell, "metadata")), queued: member[string](cell, "execution_count") == "*",
 		})
 	}
-	n.Ungraded = n.Ungraded && recognise.Exercise(sources) == ""
+	n.Ungraded = n.Ungraded && notebook.ExerciseOf(sources) == ""
 	if folder := member[string](entry, "folder"); folder != "" {
 		n.readParts(folder)
 	}
@@ -92,7 +92,7 @@ func member[T any](object any, name string) T {
 func (b *Book) runIn(r Run) Outcome {
 	r.Notebook = b.numbered(r).withParts(b.complaint)
 	for _, c := range r.Notebook.Cells {
-		if c.ID == r.ID && (c.isLinked() || c.repair != "" && recognise.HasCheck(c.Source)) {
+		if c.ID == r.ID && (c.isLinked() || c.repair != "" && notebook.HasCheck(c.Source)) {
 			r.Source = c.Source // repaired, and without a stand-in that has been replaced
 		}
 	}

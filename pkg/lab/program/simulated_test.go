@@ -194,7 +194,7 @@ func TestVersions(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		solution, err := grade.Extract(n, e)
+		solution, err := verdict.Extract(n, e)
 		if err != nil {
 			t.Fatal(err)
 		}

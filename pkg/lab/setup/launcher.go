@@ -14,15 +14,15 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/source/chartlibs"
 	"github.com/faultline-go/faultline/pkg/internal/source/gorelease"
+	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/internal/system/atomicfile"
 )
 
 // cellFlags are the GOFLAGS of what the go command builds for a cell: no version
 // control stamp, the packages that pkg/lab/toolchain has compiled, and no symbol
 // tables, since linking is most of what that costs.
-const cellFlags = `-buildvcs=false ` + chartlibs.Tags + ` '-ldflags=-s -w'`
+const cellFlags = `-buildvcs=false ` + layout.ChartTags + ` '-ldflags=-s -w'`
 
 // KernelEnv is the environment of a kernel and hence of its cells: our go
 // before the real one, and a TMPDIR inside the module.

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/source/chartlibs"
 	"github.com/faultline-go/faultline/pkg/internal/source/gorelease"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 )
@@ -18,7 +17,7 @@ const gonbui = "github.com/janpfeifer/gonb/gonbui"
 // CellImports lists the packages outside the standard library that cells find by name.
 func (h Home) CellImports(ctx context.Context) ([]string, error) {
 	packages, err := h.CellPackages(ctx)
-	return append(append(packages, gonbui), chartlibs.Packages...), err
+	return append(append(packages, gonbui), layout.ChartPackages...), err
 }
 
 // warm compiles everything that cells import. The toolchain alone would silently
@@ -28,7 +27,7 @@ func (h Home) warm(ctx context.Context, goCmd string) error {
 	if err != nil {
 		return err
 	}
-	_, err = h.run(ctx, command{dir: h.Root, env: append(withoutC(), "GOWORK=off"), argv: slices.Concat([]string{goCmd, "build", chartlibs.Tags}, packages)})
+	_, err = h.run(ctx, command{dir: h.Root, env: append(withoutC(), "GOWORK=off"), argv: slices.Concat([]string{goCmd, "build", layout.ChartTags}, packages)})
 	if err == nil { // The kernel lists the compiled packages, because that takes Go's type checker.
 		_, err = h.run(ctx, command{dir: h.Root, env: withoutC(), argv: []string{filepath.Join(h.Bin(), "gonb"), "index"}})
 	}
@@ -42,7 +41,7 @@ func (h Home) warm(ctx context.Context, goCmd string) error {
 // has ended, a kernel compiles any other package when a cell imports it.
 func (h Home) firstPackages(m machine) []step {
 	compile := func(name, says string, packages ...string) step {
-		argv := append([]string{m.goCmd, "list", "-e", "-export", chartlibs.Tags}, packages...)
+		argv := append([]string{m.goCmd, "list", "-e", "-export", layout.ChartTags}, packages...)
 		return step{
 			name: name, says: says, background: true,
 			key: always("1", m.goVersion, m.sources, h.Root),
@@ -61,7 +60,7 @@ func (h Home) firstPackages(m machine) []step {
 
 // downloadModules fetches the modules of the cells and of our program while the kernel is compiled.
 func (h Home) downloadModules(ctx context.Context, goCmd string) error {
-	argv := slices.Concat([]string{goCmd, "list", "-deps", "-f", "{{/* nothing */}}", ".", gonbui}, chartlibs.Packages)
+	argv := slices.Concat([]string{goCmd, "list", "-deps", "-f", "{{/* nothing */}}", ".", gonbui}, layout.ChartPackages)
 	if _, err := h.run(ctx, command{dir: h.Root, env: []string{"GOWORK=off"}, argv: argv}); err != nil {
 		return h.goProblem("faultline", err)
 	}

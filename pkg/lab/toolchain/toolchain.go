@@ -29,7 +29,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/source/chartlibs"
+	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 )
 
 // Toolchain is Go's compiler and linker with what programs may import. Its
@@ -160,7 +160,7 @@ func (t *Toolchain) add(ctx context.Context, packages ...string) error {
 // Tags is the flag with which the go command finds the packages that are compiled.
 // Under it gonum's plot leaves out the writers of formats that no notebook
 // shows, and with them a fifth of what a chart's cell links.
-const Tags = chartlibs.Tags
+const Tags = layout.ChartTags
 
 // flags adds to a go command what is true of all programs.
 func (t *Toolchain) flags(args []string) []string {

@@ -1,8 +1,6 @@
 // Package begin starts a new exercise: [New] writes its package, its solution
 // notebook, a right and a wrong version and a test, with a small task that
 // works, to be replaced by the real one step by step.
-//
-// This package is part of Faultline's tooling and is not meant to be imported.
 package begin
 
 import (

@@ -11,7 +11,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/course/added"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 	"github.com/faultline-go/faultline/pkg/lab/program"
-	"github.com/faultline-go/faultline/pkg/lab/recognise"
 )
 
 // Fit compares the given code in a submission with today's. The notebook may come from an earlier
@@ -271,7 +270,7 @@ func (f *fitting) fitAnswers() {
 func (f *fitting) isAsked(name string) bool {
 	argument := regexp.MustCompile(`[( ]` + name + `[),]`)
 	return slices.ContainsFunc(f.original.Cells, func(c *notebook.Cell) bool {
-		return recognise.HasCheck(c.Source) && argument.MatchString(c.Source)
+		return notebook.HasCheck(c.Source) && argument.MatchString(c.Source)
 	})
 }
 

@@ -10,7 +10,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/course/added"
-	"github.com/faultline-go/faultline/pkg/internal/course/leak"
+	"github.com/faultline-go/faultline/pkg/internal/course/handout"
 	"github.com/faultline-go/faultline/pkg/lab/program"
 )
 
@@ -154,7 +154,7 @@ func (d *Definition) solutionLine(u *program.Unit) int {
 	declaration := s.file.Decls[0]
 	lines := d.cells[u.Cell.Number-1].solved
 	for line := s.line(declaration.Pos()); line < s.line(declaration.End()); line++ {
-		if leak.Marker.MatchString(lines[line-1]) {
+		if handout.SolutionMarker.MatchString(lines[line-1]) {
 			return line
 		}
 	}

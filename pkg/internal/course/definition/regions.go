@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/course/leak"
+	"github.com/faultline-go/faultline/pkg/internal/course/handout"
 	"github.com/faultline-go/faultline/pkg/lab/program"
 )
 
@@ -44,7 +44,7 @@ func (d *Definition) removeSolution(c *cell, stub func(line int) string) error {
 	c.blank = slices.Clone(c.solved)
 	begin := 0 // the line of the open marker
 	for i, line := range c.solved {
-		m := leak.Marker.FindStringSubmatch(line)
+		m := handout.SolutionMarker.FindStringSubmatch(line)
 		isEnd := m != nil && strings.EqualFold(m[1], "end")
 		switch {
 		case m == nil && resemblesMarker(line):

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/course/added"
-	"github.com/faultline-go/faultline/pkg/internal/course/leak"
+	"github.com/faultline-go/faultline/pkg/internal/course/handout"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 	"github.com/faultline-go/faultline/pkg/lab/program"
 )
@@ -40,7 +40,7 @@ func (d *Definition) Disclosures() (notes []string) {
 func (d *Definition) copyIn(text string) (line int, original *cell) {
 	for _, c := range d.cells {
 		for _, solution := range c.solutions {
-			if line := leak.NearCopy(text, solution); line > 0 {
+			if line := handout.NearCopy(text, solution); line > 0 {
 				return line, c
 			}
 		}
@@ -66,7 +66,7 @@ func (d *Definition) Secret() (solutions, public *notebook.Notebook) {
 // IsPartlyIn reports whether a notebook has the solution of one of the answer cells, or a model answer.
 func (d *Definition) IsPartlyIn(n *notebook.Notebook) bool {
 	solutions, public := d.Secret()
-	return leak.HasPart(n, solutions.Cells, public)
+	return handout.HasPart(n, solutions.Cells, public)
 }
 
 // noteAt returns a sentence about a function, whose name goes into the format.

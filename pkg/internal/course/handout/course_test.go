@@ -1,4 +1,4 @@
-package leak
+package handout
 
 import (
 	"path/filepath"
@@ -9,7 +9,7 @@ import (
 
 func TestEverySolutionIsRecognisedByItsCode(t *testing.T) {
 	const root = "../../../.."
-	solutions, err := Read(root)
+	solutions, err := ReadSolutions(root)
 	if err != nil || len(solutions) == 0 {
 		t.Fatalf("there are no solutions (%v)", err)
 	}

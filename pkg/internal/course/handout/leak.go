@@ -1,5 +1,4 @@
-// Package leak finds the code of solutions in files that are given to students.
-package leak
+package handout
 
 import (
 	"errors"
@@ -24,20 +23,20 @@ const (
 	fewest = 4
 )
 
-// Marker matches a line that begins or ends a solution, and its group is the first word. It is
+// SolutionMarker matches a line that begins or ends a solution, and its group is the first word. It is
 // lenient, because a marker that went unnoticed would publish a solution.
-var Marker = regexp.MustCompile(`(?i)^[\W_]*(begin|start|end)[\s_-]*(?:of\s+)?solutions?[\W_]*$`)
+var SolutionMarker = regexp.MustCompile(`(?i)^[\W_]*(begin|start|end)[\s_-]*(?:of\s+)?solutions?[\W_]*$`)
 
 // HasMarker reports whether a text marks a part of itself as a solution.
 func HasMarker(text string) bool {
-	return strings.Contains(text, "BEGIN SOLUTION") || slices.ContainsFunc(strings.Split(text, "\n"), Marker.MatchString)
+	return strings.Contains(text, "BEGIN SOLUTION") || slices.ContainsFunc(strings.Split(text, "\n"), SolutionMarker.MatchString)
 }
 
-// Find returns a sentence for each file that has at least half of the lines of one of the
+// FindLeaks returns a sentence for each file that has at least half of the lines of one of the
 // solutions in the clone at root. It does not count lines that the blank exercise also has.
 // It notices copies, with any indentation, and not solutions that were written independently.
-func Find(root string, files fs.FS) (found []string, err error) {
-	secrets, err := Read(root)
+func FindLeaks(root string, files fs.FS) (found []string, err error) {
+	secrets, err := ReadSolutions(root)
 	if err == nil && len(secrets) == 0 {
 		err = fmt.Errorf("there are no solutions in %s", root)
 	}
@@ -94,8 +93,8 @@ type secret struct {
 // givenIn names the later exercises that deliberately begin with a solution of an earlier one.
 var givenIn = map[string][]string{"10a-raft-election.ipynb": {"10b-raft-log.ipynb"}}
 
-// Read returns the solutions in the clone at root, apart from those that have no blank exercise yet.
-func Read(root string) (secrets Solutions, err error) {
+// ReadSolutions returns the solutions in the clone at root, apart from those that have no blank exercise yet.
+func ReadSolutions(root string) (secrets Solutions, err error) {
 	names, _ := fs.Glob(os.DirFS(root), "solutions/[^.]*.ipynb") // the pattern is valid
 	for _, name := range names {
 		solution, err := os.ReadFile(filepath.Join(root, name))
@@ -119,8 +118,8 @@ func Read(root string) (secrets Solutions, err error) {
 	return secrets, nil
 }
 
-// Of returns what is secret about one exercise, given the cells of its solution and those that are public.
-func Of(name string, solved, public *notebook.Notebook) Solutions {
+// SolutionsOf returns what is secret about one exercise, given the cells of its solution and those that are public.
+func SolutionsOf(name string, solved, public *notebook.Notebook) Solutions {
 	lines := longLines(textOf(solved.CodeCells()))
 	for line := range longLines(textOf(public.CodeCells())) {
 		delete(lines, line)

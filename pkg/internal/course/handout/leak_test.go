@@ -1,4 +1,4 @@
-package leak
+package handout
 
 import (
 	"os"
@@ -28,7 +28,7 @@ func TestACopyOfASolutionIsFound(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	found, err := Find(root, fstest.MapFS{
+	found, err := FindLeaks(root, fstest.MapFS{
 		"a_test.go": {Data: []byte(code)}, "b.ipynb": {Data: solution}, "blank.ipynb": {Data: blank},
 	})
 	if err != nil || len(found) != 2 || !strings.HasPrefix(found[0], "a_test.go has") || !strings.HasPrefix(found[1], "b.ipynb has") {
@@ -43,7 +43,7 @@ func TestAPrintedSolutionIsFound(t *testing.T) {
 	lesson := &notebook.Notebook{Cells: []*notebook.Cell{
 		{Type: notebook.Code, Source: "!cat solution.go", Outputs: []*notebook.Output{{Type: notebook.Stream, Text: code}}},
 	}}
-	if Of("own", solved, blank).InNotebook(lesson) == nil || !HasPart(lesson, solved.Cells, blank) {
+	if SolutionsOf("own", solved, blank).InNotebook(lesson) == nil || !HasPart(lesson, solved.Cells, blank) {
 		t.Error("a lesson that prints a solution would be handed out")
 	}
 }

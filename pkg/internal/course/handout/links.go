@@ -1,4 +1,4 @@
-package manual
+package handout
 
 import (
 	"net/url"

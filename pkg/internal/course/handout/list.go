@@ -10,7 +10,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/course/leak"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
@@ -33,7 +32,7 @@ type List struct {
 // unless the program is installed. A lesson that cannot be read is listed, so that publishing it fails.
 func Select(root, course string) (*List, error) {
 	l := &List{Pictures: map[string][]byte{}, LeftOut: map[string]string{}, files: os.DirFS(course)}
-	solutions, err := leak.Read(root)
+	solutions, err := ReadSolutions(root)
 	if err != nil {
 		return nil, err
 	}
@@ -89,11 +88,11 @@ var (
 	copyName = regexp.MustCompile(`(-Copy\d+|-backup-\d{8,}| [Cc]opy( \d+)?|\((\d+|.*\bcopy\b.*)\))\.ipynb$`)
 )
 
-func whyNoLesson(name string, n *notebook.Notebook, solutions leak.Solutions) string {
+func whyNoLesson(name string, n *notebook.Notebook, solutions Solutions) string {
 	if isExercise(n) {
 		return mayBeSolved
 	}
-	if i := slices.IndexFunc(n.Cells, func(c *notebook.Cell) bool { return leak.HasMarker(c.Source) }); i >= 0 {
+	if i := slices.IndexFunc(n.Cells, func(c *notebook.Cell) bool { return HasMarker(c.Source) }); i >= 0 {
 		return fmt.Sprintf("its cell %d marks a solution, which only an exercise can hide: remove the solution, or remove its markers to publish it", i+1)
 	}
 	if found := solutions.InNotebook(n); found != nil {

@@ -1,6 +1,4 @@
-// Package manual selects the part of the manual that a class gets, on the site and in a
-// hand-out. Start with [ForClass].
-package manual
+package handout
 
 import (
 	"cmp"
@@ -11,8 +9,8 @@ import (
 	"strings"
 )
 
-// Index is the manual's first page.
-const Index = "docs/README.md"
+// ManualIndex is the manual's first page.
+const ManualIndex = "docs/README.md"
 
 // parts are the folders that a class gets. The others give away results and solutions.
 // Package main must embed them.
@@ -22,18 +20,18 @@ var parts = []struct{ folder, title string }{
 	{"docs/reference", "Reference"},
 }
 
-// File is a page in Markdown, or a picture.
-type File struct {
+// ManualFile is a page in Markdown, or a picture.
+type ManualFile struct {
 	Path  string // from the root of the clone
 	Title string // empty for a picture
 	Data  []byte
 }
 
-// ForClass returns an index, the pages for a class in the order of that index, and the pictures
+// Manual returns an index, the pages for a class in the order of that index, and the pictures
 // that they show. It returns nothing if the clone has no such pages. The function has reports
 // whether the class gets a file from elsewhere, and links to files that it lacks become plain text.
-func ForClass(clone fs.FS, has func(path string) bool) ([]File, error) {
-	var pages, pictures []File
+func Manual(clone fs.FS, has func(path string) bool) ([]ManualFile, error) {
+	var pages, pictures []ManualFile
 	index := "# The manual\n\nThese pages explain how to use Faultline. The lessons themselves are notebooks.\n"
 	for _, part := range parts {
 		found, err := readPages(clone, part.folder)
@@ -51,10 +49,10 @@ func ForClass(clone fs.FS, has func(path string) bool) ([]File, error) {
 	if len(pages) == 0 {
 		return nil, nil
 	}
-	pages = slices.Insert(pages, 0, File{Index, "The manual", []byte(index)})
+	pages = slices.Insert(pages, 0, ManualFile{ManualIndex, "The manual", []byte(index)})
 	for i, page := range pages {
 		pages[i].Data = KeepLinks(page.Path, page.Data, func(link Link) bool {
-			isTarget := func(f File) bool { return f.Path == link.Path }
+			isTarget := func(f ManualFile) bool { return f.Path == link.Path }
 			switch {
 			case slices.ContainsFunc(pages, isTarget) || slices.ContainsFunc(pictures, isTarget):
 				return true
@@ -63,7 +61,7 @@ func ForClass(clone fs.FS, has func(path string) bool) ([]File, error) {
 			}
 			data, err := fs.ReadFile(clone, link.Path)
 			if err == nil {
-				pictures = append(pictures, File{Path: link.Path, Data: data})
+				pictures = append(pictures, ManualFile{Path: link.Path, Data: data})
 			}
 			return err == nil
 		})
@@ -73,7 +71,7 @@ func ForClass(clone fs.FS, has func(path string) bool) ([]File, error) {
 
 // readPages returns a folder's pages in the order in which the clone's index links to them.
 // Pages that it does not link to come last.
-func readPages(clone fs.FS, folder string) (pages []File, err error) {
+func readPages(clone fs.FS, folder string) (pages []ManualFile, err error) {
 	names, _ := fs.Glob(clone, folder+"/[^.]*.md") // the pattern is valid
 	for _, name := range names {
 		data, err := fs.ReadFile(clone, name)
@@ -81,16 +79,16 @@ func readPages(clone fs.FS, folder string) (pages []File, err error) {
 			return nil, err
 		}
 		title := append(Headings(data), strings.TrimSuffix(path.Base(name), ".md"))[0]
-		pages = append(pages, File{name, title, data})
+		pages = append(pages, ManualFile{name, title, data})
 	}
-	index, _ := fs.ReadFile(clone, Index) // without it, the order is that of the names
-	links := Links(Index, index)
-	place := func(page File) int {
+	index, _ := fs.ReadFile(clone, ManualIndex) // without it, the order is that of the names
+	links := Links(ManualIndex, index)
+	place := func(page ManualFile) int {
 		if i := slices.IndexFunc(links, func(link Link) bool { return link.Path == page.Path }); i >= 0 {
 			return i
 		}
 		return len(links)
 	}
-	slices.SortStableFunc(pages, func(a, b File) int { return cmp.Compare(place(a), place(b)) })
+	slices.SortStableFunc(pages, func(a, b ManualFile) int { return cmp.Compare(place(a), place(b)) })
 	return pages, nil
 }

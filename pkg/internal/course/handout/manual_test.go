@@ -1,4 +1,4 @@
-package manual
+package handout
 
 import (
 	"reflect"
@@ -13,7 +13,7 @@ func TestWhatAClassGets(t *testing.T) {
 	const code = "`[a](gone.md)`\n```go\nf[int](x)\n# no heading\n```\n"
 	clone := fstest.MapFS{}
 	for name, text := range map[string]string{
-		Index: "[teach](teach/a.md) [start](learn/start.md)",
+		ManualIndex: "[teach](teach/a.md) [start](learn/start.md)",
 		"docs/learn/start.md": code + "# Start\n[`b[0]`](a%20b.md#x) [the\nanswers](../teach/a.md#x) [given](../../exercises/1.ipynb) " +
 			"[withheld](../../exercises/2.ipynb) [web](https://go.dev) [here](#start) ![shown](../pictures/a.png) ![again](../pictures/a.png) ![gone](x.png)",
 		"docs/learn/a b.md":        "no title",
@@ -26,7 +26,7 @@ func TestWhatAClassGets(t *testing.T) {
 		clone[name] = &fstest.MapFile{Data: []byte(text)}
 	}
 	has := func(path string) bool { return path == "exercises/1.ipynb" }
-	files, err := ForClass(clone, has)
+	files, err := Manual(clone, has)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -36,7 +36,7 @@ func TestWhatAClassGets(t *testing.T) {
 		names = append(names, f.Path)
 		handOut[f.Path] = &fstest.MapFile{Data: f.Data}
 	}
-	if got, want := strings.Join(names, ", "), Index+", docs/learn/start.md, docs/learn/a b.md, docs/reference/c.md, docs/pictures/a.png"; got != want {
+	if got, want := strings.Join(names, ", "), ManualIndex+", docs/learn/start.md, docs/learn/a b.md, docs/reference/c.md, docs/pictures/a.png"; got != want {
 		t.Fatalf("a class gets %s, want %s", got, want)
 	}
 	if want := "\n\n- [Start](learn/start.md)\n- [a b](learn/a%20b.md)\n\n## Reference\n\n- [C](reference/c.md)\n"; !strings.HasSuffix(string(files[0].Data), want) {
@@ -48,10 +48,10 @@ func TestWhatAClassGets(t *testing.T) {
 		t.Errorf("the page is\n%s\nwant\n%s", got, want)
 	}
 	// An installed program builds its site from such a hand-out.
-	if again, err := ForClass(handOut, has); err != nil || !reflect.DeepEqual(again, files) {
+	if again, err := Manual(handOut, has); err != nil || !reflect.DeepEqual(again, files) {
 		t.Errorf("selecting from a hand-out gives %q, %v", again, err)
 	}
-	if none, err := ForClass(fstest.MapFS{}, has); none != nil || err != nil {
+	if none, err := Manual(fstest.MapFS{}, has); none != nil || err != nil {
 		t.Errorf("a clone without a manual gives %q, %v", none, err)
 	}
 }

@@ -1,4 +1,4 @@
-package leak
+package handout
 
 import (
 	"regexp"

@@ -1,5 +1,8 @@
 // Package handout decides what a class gets, in a folder or on a site, and brings such a
 // folder up to date. The instructor's copy and the students' copies are updated in the same way.
+//
+// [Manual] selects the pages of the manual that a class gets, and [FindLeaks] finds the code of
+// solutions in files that are given to students.
 package handout
 
 import (

@@ -1,4 +1,4 @@
-package exam
+package quiz
 
 import (
 	"encoding/base64"
@@ -8,8 +8,6 @@ import (
 	"io"
 	"strconv"
 	"strings"
-
-	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
 )
 
 // The elements below are those that Moodle's importer reads, in question/format/xml/format.php.
@@ -54,7 +52,7 @@ type moodleAnswer struct {
 
 // WriteMoodle writes the questions as Moodle XML. Each topic is a category that holds its
 // distinct variants, so that a quiz in Moodle can draw one question from each.
-func WriteMoodle(w io.Writer, variants []quiz.Quiz) error {
+func WriteMoodle(w io.Writer, variants []Quiz) error {
 	var all moodleQuiz
 	for i, first := range variants[0].Questions {
 		topic := fmt.Sprintf("%02d %s", i+1, first.Title)
@@ -80,7 +78,7 @@ func WriteMoodle(w io.Writer, variants []quiz.Quiz) error {
 	return err
 }
 
-func moodleQuestionOf(q quiz.Question, name string) (moodleQuestion, error) {
+func moodleQuestionOf(q Question, name string) (moodleQuestion, error) {
 	m := moodleQuestion{Name: &moodleText{Text: name}, Text: asHTML(q.Text), Feedback: asHTML(q.Explanation), Grade: 1}
 	if q.Picture != nil {
 		png, err := q.PNG()
@@ -105,5 +103,5 @@ func moodleQuestionOf(q quiz.Question, name string) (moodleQuestion, error) {
 }
 
 func asHTML(text string) *moodleText {
-	return &moodleText{Format: "html", Text: "<p>" + strings.Join(quiz.Paragraphs(html.EscapeString(text)), "</p><p>") + "</p>"}
+	return &moodleText{Format: "html", Text: "<p>" + strings.Join(Paragraphs(html.EscapeString(text)), "</p><p>") + "</p>"}
 }

@@ -1,49 +1,45 @@
-// Package exam writes a quiz in forms other than a notebook: as Moodle XML, as an exam
-// to print with its key, and as the review on a student's feedback page.
-package exam
+package quiz
 
 import (
 	_ "embed"
 	"html/template"
 	"io"
 	"strings"
-
-	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
 )
 
 //go:embed pages.html
 var pagesHTML string
 
 var pages = template.Must(template.New("pages").Funcs(template.FuncMap{
-	"paragraphs": quiz.Paragraphs,
-	"letter":     quiz.Letter,
+	"paragraphs": Paragraphs,
+	"letter":     Letter,
 	"ordinal":    func(index int) int { return index + 1 },
-	"svg": func(q quiz.Question) (template.HTML, error) {
+	"svg": func(q Question) (template.HTML, error) {
 		svg, err := q.SVG()
 		return template.HTML(svg), err
 	},
 }).Parse(pagesHTML))
 
-// Layout returns templates for another kind of printed page. The template "head" takes a title,
+// PrintLayout returns templates for another kind of printed page. The template "head" takes a title,
 // and opens the body.
-func Layout() *template.Template { return template.Must(layout.Clone()) }
+func PrintLayout() *template.Template { return template.Must(printLayout.Clone()) }
 
-// layout is never executed, because a template cannot be cloned after that.
-var layout = template.Must(pages.Clone())
+// printLayout is never executed, because a template cannot be cloned after that.
+var printLayout = template.Must(pages.Clone())
 
 // WritePaper writes the exam that students get, as a page to print. The variant's number
 // is shown unless it is 0.
-func WritePaper(w io.Writer, z quiz.Quiz, variant int) error {
+func WritePaper(w io.Writer, z Quiz, variant int) error {
 	return pages.ExecuteTemplate(w, "paper", map[string]any{"Questions": z.Questions, "Variant": variant})
 }
 
 // WriteKey writes the answers and explanations for [WritePaper].
-func WriteKey(w io.Writer, variants []quiz.Quiz) error {
+func WriteKey(w io.Writer, variants []Quiz) error {
 	return pages.ExecuteTemplate(w, "key", variants)
 }
 
 // Review returns each question with the student's answer, the right one and the explanation.
-func Review(answers []quiz.Answer) (template.HTML, error) {
+func Review(answers []Answer) (template.HTML, error) {
 	var b strings.Builder
 	err := pages.ExecuteTemplate(&b, "review", answers)
 	return template.HTML(b.String()), err

@@ -5,6 +5,7 @@
 // [PracticeQuiz] returns the quiz that everybody gets, and [GradedQuiz] derives one for a
 // student from a secret. [Quiz.Notebook] writes a quiz, and [Mark] grades a notebook.
 // docs/reference/formats.md describes the notebook's format.
+// [WriteMoodle], [WritePaper] and [Review] write a quiz for Moodle, for print and for a feedback page.
 package quiz
 
 import (

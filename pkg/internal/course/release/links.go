@@ -6,7 +6,7 @@ import (
 	"path"
 	"path/filepath"
 
-	"github.com/faultline-go/faultline/pkg/internal/course/manual"
+	"github.com/faultline-go/faultline/pkg/internal/course/handout"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
@@ -19,7 +19,7 @@ func exists(dir, name string) bool {
 // unlinkAbsent turns the links to files that the hand-out in dir lacks into plain text, in its
 // READMEs and its notebooks. It also writes the copies from which reset restores those notebooks.
 func unlinkAbsent(root, dir string, lessons []string, exercises []File) error {
-	keep := func(link manual.Link) bool {
+	keep := func(link handout.Link) bool {
 		isFile := path.Ext(link.Path) != "" || exists(root, link.Path) // unlike the formula a[i](x)
 		return !isFile || exists(dir, link.Path)
 	}
@@ -31,7 +31,7 @@ func unlinkAbsent(root, dir string, lessons []string, exercises []File) error {
 		if err != nil {
 			return err
 		}
-		text = manual.KeepLinks(name, text, func(link manual.Link) bool { return exists(dir, link.Path) })
+		text = handout.KeepLinks(name, text, func(link handout.Link) bool { return exists(dir, link.Path) })
 		if err := write(filepath.Join(dir, name), text, 0o644); err != nil {
 			return err
 		}
@@ -58,7 +58,7 @@ func unlinkAbsent(root, dir string, lessons []string, exercises []File) error {
 }
 
 // withLinks returns a notebook with only the links that keep accepts.
-func withLinks(dir, name string, keep func(manual.Link) bool) ([]byte, error) {
+func withLinks(dir, name string, keep func(handout.Link) bool) ([]byte, error) {
 	data, err := os.ReadFile(filepath.Join(dir, name))
 	if err != nil {
 		return nil, err
@@ -69,7 +69,7 @@ func withLinks(dir, name string, keep func(manual.Link) bool) ([]byte, error) {
 	}
 	for _, cell := range n.Cells {
 		if cell.Type == notebook.Markdown {
-			cell.Source = string(manual.KeepLinks(name, []byte(cell.Source), keep))
+			cell.Source = string(handout.KeepLinks(name, []byte(cell.Source), keep))
 		}
 	}
 	return n.Bytes()

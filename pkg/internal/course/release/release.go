@@ -5,8 +5,6 @@
 // A solution notebook carries nbgrader's metadata, schema version 3, and marks
 // what students write themselves with lines that contain BEGIN SOLUTION and
 // END SOLUTION. Equal solutions give equal exercises, byte for byte.
-//
-// This package is part of Faultline's tooling and is not meant to be imported.
 package release
 
 import (

@@ -14,7 +14,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise/exactlyonce"
-	"github.com/faultline-go/faultline/pkg/internal/course/manual"
+	"github.com/faultline-go/faultline/pkg/internal/course/handout"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/committed"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
@@ -200,9 +200,9 @@ func TestStudents(t *testing.T) {
 		t.Errorf("students are given the pages %v", pages)
 	}
 	exercises, _ := fs.Glob(given, "exercises/*"+NotebookFile)
-	for _, page := range slices.Concat(pages, exercises, layout.LessonsIn(given), []string{"README.md", "pkg/README.md", manual.Index}) {
+	for _, page := range slices.Concat(pages, exercises, layout.LessonsIn(given), []string{"README.md", "pkg/README.md", handout.ManualIndex}) {
 		text := markdownOf(t, given, page)
-		for _, link := range manual.Links(page, text) {
+		for _, link := range handout.Links(page, text) {
 			if _, err := fs.Stat(given, link.Path); err != nil {
 				t.Errorf("%s links to %s, which students are not given", page, link.Path)
 			}

@@ -13,7 +13,6 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/course/handout"
-	"github.com/faultline-go/faultline/pkg/internal/course/manual"
 	"github.com/faultline-go/faultline/pkg/internal/source/bundle"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
@@ -154,7 +153,7 @@ func copyLessons(root, dir string, list *handout.List) error {
 
 // addManual adds a class's part of the manual to the hand-out in dir.
 func addManual(root, dir string) error {
-	files, err := manual.ForClass(os.DirFS(root), func(name string) bool { return exists(dir, name) })
+	files, err := handout.Manual(os.DirFS(root), func(name string) bool { return exists(dir, name) })
 	if err != nil {
 		return err
 	}

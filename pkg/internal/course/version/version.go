@@ -1,7 +1,5 @@
 // Package version reads the right and wrong versions of an exercise's solution
 // on which its checks are tried. Start with [Read].
-//
-// This package is part of Faultline's tooling and is not meant to be imported.
 package version
 
 import (

@@ -1,6 +1,9 @@
 // Package coursefile reads the YAML file in which an instructor describes a course:
 // its exercises, points, deadlines, extensions and teams. docs/teach/grading.md describes
 // the format. Start with [Read].
+//
+// [Program] compares the code that decides grades with the version in a course file. It ignores
+// lessons and the instructor's own exercises, and does not care what has been committed.
 package coursefile
 
 import (

@@ -1,4 +1,4 @@
-package pin
+package coursefile
 
 import (
 	"cmp"
@@ -28,8 +28,8 @@ var packages = strings.Fields(`
 	internal/classroom/coursefile internal/classroom/definition internal/classroom/gradebook internal/classroom/people
 	internal/classroom/pipeline internal/classroom/table internal/attach internal/steps`)
 
-// Covers reports whether a file, given by its path in a clone, can change a grade.
-func Covers(name string) bool {
+// IsPinned reports whether a file, given by its path in a clone, can change a grade.
+func IsPinned(name string) bool {
 	isCode := strings.HasSuffix(name, ".go") && !strings.HasSuffix(name, "_test.go") || path.Base(name) == "answers.json"
 	if !isCode || strings.Contains(name, "/testdata/") || strings.Contains(name, "/_") {
 		return false
@@ -47,7 +47,7 @@ const prefix = "checks-"
 func fingerprint(sources fs.FS) (string, error) {
 	sum := sha256.New()
 	err := layout.Walk(sources, "pkg", func(name string, _ fs.DirEntry) error {
-		if !Covers(name) {
+		if !IsPinned(name) {
 			return nil
 		}
 		content, err := fs.ReadFile(sources, name)

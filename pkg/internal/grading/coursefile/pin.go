@@ -1,6 +1,4 @@
-// Package pin compares the code that decides grades with the version in a course file. It ignores
-// lessons and the instructor's own exercises, and does not care what has been committed.
-package pin
+package coursefile
 
 import (
 	"archive/zip"
@@ -25,8 +23,8 @@ type Program struct {
 	Built fs.FS
 }
 
-// Running returns this program, given the folder of its sources.
-func Running(root string) Program { return Program{bundle.Running(root), root, bundle.Sources} }
+// RunningProgram returns this program, given the folder of its sources.
+func RunningProgram(root string) Program { return Program{bundle.Running(root), root, bundle.Sources} }
 
 // Line returns the setting that pins the sources at Root: their version, which says what to check
 // out, and the fingerprint, which is compared.
@@ -110,7 +108,7 @@ func (p Program) changedSince(words []string) string {
 		return ""
 	}
 	all := p.git("diff", "--name-only", commit, "--", "pkg") + p.git("ls-files", "--others", "--", "pkg")
-	switch names := slices.DeleteFunc(strings.Split(all, "\n"), func(name string) bool { return !Covers(name) }); len(names) {
+	switch names := slices.DeleteFunc(strings.Split(all, "\n"), func(name string) bool { return !IsPinned(name) }); len(names) {
 	case 0:
 		return ""
 	case 1:

@@ -1,4 +1,4 @@
-package pin
+package coursefile
 
 import (
 	"cmp"
@@ -84,7 +84,7 @@ func TestOurChecksAndTheirImportsArePinned(t *testing.T) {
 	}
 	harmless := regexp.MustCompile(`^pkg/(course|chart|notebook|internal/(viewer|show|wording|catalog|convert|stats|atomicfile|network/verbs|classroom/added))\b`)
 	for name := range strings.FieldsSeq(string(out)) {
-		if dir, ours := strings.CutPrefix(name, module); ours && !Covers(dir+"/any.go") && !harmless.MatchString(dir) {
+		if dir, ours := strings.CutPrefix(name, module); ours && !IsPinned(dir+"/any.go") && !harmless.MatchString(dir) {
 			t.Errorf("%s is not pinned: add it to fingerprint.go if it belongs to Faultline's course", dir)
 		}
 	}

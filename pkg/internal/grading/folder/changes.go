@@ -38,8 +38,8 @@ const (
 	excused = "excused"
 )
 
-func resultsOf(reports []grade.Report) (results []result) {
-	for _, r := range grade.Best(reports) {
+func resultsOf(reports []verdict.Report) (results []result) {
+	for _, r := range verdict.Best(reports) {
 		one := result{Student: r.Student, Name: nameOf(r), Exercise: r.Exercise, Points: noGrade, Most: r.MaxScore,
 			File: r.Submission, Lateness: r.Lateness, Team: r.Team, Score: r.Score, Penalty: r.Penalty, ByHand: r.ByHand}
 		own, _ := added.Of(&r)
@@ -54,7 +54,7 @@ func resultsOf(reports []grade.Report) (results []result) {
 		} else if r.Excused {
 			one.Points = excused
 		} else if r.Judged() {
-			one.Points = grading.Number(r.Points())
+			one.Points = rules.Number(r.Points())
 		}
 		if r.Exercise != "" {
 			results = append(results, one)
@@ -63,7 +63,7 @@ func resultsOf(reports []grade.Report) (results []result) {
 	return results
 }
 
-func nameOf(r grade.Report) string { return cmp.Or(r.From.Who.String(), r.Student) }
+func nameOf(r verdict.Report) string { return cmp.Or(r.From.Who.String(), r.Student) }
 
 // Number returns the number with which an exercise's name begins.
 func Number(exercise string) string {
@@ -72,7 +72,7 @@ func Number(exercise string) string {
 }
 
 // Changes describes each grade that differs from the last run's. First grades are only counted.
-func (last LastRun) Changes(reports []grade.Report) (changes []string) {
+func (last LastRun) Changes(reports []verdict.Report) (changes []string) {
 	before, first := map[[2]string]result{}, map[string]int{}
 	for _, old := range last.Grades {
 		before[old.key()] = old
@@ -127,7 +127,7 @@ func reason(old, now result) string {
 	add(old.Team != now.Team, "the student's team has changed")
 	add(old.File != now.File && now.File != "", now.File+" now counts")
 	add(old.File != now.File && now.File == "", old.File+" no longer counts")
-	add(!settled && old.Penalty != now.Penalty, fmt.Sprintf("the late penalty is now %s instead of %s", grading.Number(now.Penalty), grading.Number(old.Penalty)))
+	add(!settled && old.Penalty != now.Penalty, fmt.Sprintf("the late penalty is now %s instead of %s", rules.Number(now.Penalty), rules.Number(old.Penalty)))
 	switch {
 	case reasons != nil && (now.ByHand || !sameWork || old.Score == now.Score):
 	case settled && old.IsHeld:
@@ -150,22 +150,22 @@ func reason(old, now result) string {
 }
 
 // Unsettled describes the grades that need a decision. Students who share a cause share a line.
-func Unsettled(reports []grade.Report) (decisions []string) {
+func Unsettled(reports []verdict.Report) (decisions []string) {
 	var causes []string
 	names := map[string][]string{}
 	scores := checksScores(reports)
-	for _, r := range grade.Best(reports) {
+	for _, r := range verdict.Best(reports) {
 		var cause string
 		switch {
 		case r.Exercise == "" && !isDamaged(r.From):
 			continue // a grade that the file could change names it
 		case r.Exercise == "":
 			cause = "no exercise: " + cmp.Or(r.Unknown, r.Error+"; ask the student for the notebook, and then remove this file")
-		case r.Lack == grading.NoChecks, r.Lack == grading.NoMark:
+		case r.Lack == rules.NoChecks, r.Lack == rules.NoMark:
 			continue // the exercise has one decision for all of them
-		case r.Lack == grading.NoWorksheet:
+		case r.Lack == rules.NoWorksheet:
 			cause = Number(r.Exercise) + " is unknown: " + gradebook.NoWorksheet
-		case r.Lack == grading.NoDownload:
+		case r.Lack == rules.NoDownload:
 			cause = Number(r.Exercise) + " is unknown: " + r.Unknown + ", or enter the points in by-hand.csv (0 for a student who was absent)"
 		case r.Unknown != "":
 			cause = Number(r.Exercise) + " is unknown: " + r.Unknown
@@ -190,13 +190,13 @@ func Unsettled(reports []grade.Report) (decisions []string) {
 }
 
 // isDamaged reports whether a notebook or an archive cannot be read, so that it may be a resubmission.
-func isDamaged(s grade.Submission) bool {
+func isDamaged(s verdict.Submission) bool {
 	_, err := s.Read()
 	return err != nil && workName.MatchString(s.Path)
 }
 
 // checksScores returns the most that the checks gave for each unknown grade, by student and exercise.
-func checksScores(reports []grade.Report) map[[2]string]int {
+func checksScores(reports []verdict.Report) map[[2]string]int {
 	scores := map[[2]string]int{}
 	for _, r := range reports {
 		if key := [2]string{r.Student, r.Exercise}; r.Unknown != "" && r.Lack == 0 && len(r.Checks) > 0 && !r.Broken {

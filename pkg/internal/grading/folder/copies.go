@@ -19,7 +19,7 @@ var (
 // Copies reports the files that lie beside those which a run reads, and whose names contain
 // theirs. Services that synchronise folders leave such copies after two people have saved a file.
 // It takes the paths of the course file, the roster and the points by hand, which may be "".
-func (f Folder) Copies(paths ...string) (notices grading.Notices) {
+func (f Folder) Copies(paths ...string) (notices rules.Notices) {
 	paths = append(slices.DeleteFunc(paths, func(path string) bool { return path == "" }), f.Path(TimesFile), f.Path(PeopleFile), f.Path(UploadsFile))
 	read := convert.All(paths, Absolute)
 	for _, path := range paths {

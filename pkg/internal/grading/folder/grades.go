@@ -15,18 +15,18 @@ import (
 
 // Grades returns a plain table with a row for each student. It takes only the names from
 // the roster, so that no number in the roster can appear as a grade.
-func Grades(c grade.Class, reports []grade.Report) ([]byte, error) {
+func Grades(c verdict.Class, reports []verdict.Report) ([]byte, error) {
 	var names, out bytes.Buffer
 	if c.List != nil {
 		rows := [][]string{{"id", "name", "email"}}
 		for _, s := range c.List.Students {
-			rows = append(rows, []string{class.Plain(s.ID), class.Plain(s.String()), class.Plain(s.Email)})
+			rows = append(rows, []string{roster.Plain(s.ID), roster.Plain(s.String()), roster.Plain(s.Email)})
 		}
 		names.WriteString(utf8Mark)
 		if err := csv.NewWriter(&names).WriteAll(rows); err != nil {
 			return nil, err
 		}
-		list, err := class.ReadList(names.Bytes())
+		list, err := roster.ReadList(names.Bytes())
 		if err != nil || len(list.Students) != len(c.List.Students) {
 			return nil, fmt.Errorf("the roster's names cannot be written as a table (%v): give each student an ID", err)
 		}
@@ -34,14 +34,14 @@ func Grades(c grade.Class, reports []grade.Report) ([]byte, error) {
 		c.List = list
 	}
 	err := c.WriteTable(&out, reports)
-	if err != nil || !slices.ContainsFunc(reports, func(r grade.Report) bool { return r.Excused }) {
+	if err != nil || !slices.ContainsFunc(reports, func(r verdict.Report) bool { return r.Excused }) {
 		return out.Bytes(), err
 	}
 	return withMaximum(out.Bytes(), reports)
 }
 
 // withMaximum adds a column with the points that each student could have earned.
-func withMaximum(grades []byte, reports []grade.Report) ([]byte, error) {
+func withMaximum(grades []byte, reports []verdict.Report) ([]byte, error) {
 	worth := map[string]int{}
 	for _, r := range reports {
 		worth[r.Exercise] = r.MaxScore
@@ -53,7 +53,7 @@ func withMaximum(grades []byte, reports []grade.Report) ([]byte, error) {
 	for row := 1; row < len(t.Rows); row++ {
 		most := 0
 		for column, title := range t.Rows[0] {
-			if t.Cell(row, column) != grading.ExcusedText {
+			if t.Cell(row, column) != rules.ExcusedText {
 				most += worth[title]
 			}
 		}

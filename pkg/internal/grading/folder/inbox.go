@@ -14,7 +14,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/grading/table"
 	"github.com/faultline-go/faultline/pkg/internal/text/saved"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
-	"github.com/faultline-go/faultline/pkg/lab/recognise"
 )
 
 // Inbox describes the files in the folder In.
@@ -96,7 +95,7 @@ func holdsWork(path string) bool {
 	data, _ := os.ReadFile(path) // a file that cannot be read is not recognised
 	data, _ = saved.Text(data)
 	_, err := notebook.Parse(data)
-	return err == nil || recognise.WrongFile(data) != nil
+	return err == nil || notebook.WrongFile(data) != nil
 }
 
 func (box *Inbox) add(path string, trusted bool) error {
@@ -107,7 +106,7 @@ func (box *Inbox) add(path string, trusted bool) error {
 	if err != nil {
 		return err
 	}
-	list, problem := class.ReadList(data)
+	list, problem := roster.ReadList(data)
 	isExport := problem == nil && IsExport(data)
 	switch known := list.Worksheet() != nil || isExport; {
 	case !known && !(trusted && tableName.MatchString(path)):

@@ -63,7 +63,7 @@ func (f Folder) LastRun() (last LastRun) {
 
 // Publish writes files into Out, and removes those of the last run that are not among them.
 // The other arguments become the next [LastRun].
-func (f Folder) Publish(files map[string][]byte, reports []grade.Report, earnings []Earning, lost []string) error {
+func (f Folder) Publish(files map[string][]byte, reports []verdict.Report, earnings []Earning, lost []string) error {
 	for _, name := range f.LastRun().Files {
 		if _, current := files[name]; !current && filepath.IsLocal(name) {
 			if err := os.Remove(f.Path(Out, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -103,14 +103,14 @@ func (last LastRun) Follow(present func(id string) string) (_ LastRun, left []st
 }
 
 // Entries returns the last run's grades, by student and exercise.
-func (last LastRun) Entries() map[[2]string]grading.Entry {
-	entries := map[[2]string]grading.Entry{}
+func (last LastRun) Entries() map[[2]string]rules.Entry {
+	entries := map[[2]string]rules.Entry{}
 	for _, old := range last.Grades {
 		key := [2]string{old.Student, old.Exercise}
 		if points, err := strconv.ParseFloat(old.Points, 64); err == nil {
-			entries[key] = grading.Entry{State: grading.Earned, Points: points}
+			entries[key] = rules.Entry{State: rules.Earned, Points: points}
 		} else if old.Points == unknown {
-			entries[key] = grading.Entry{State: grading.Unknown}
+			entries[key] = rules.Entry{State: rules.Unknown}
 		}
 	}
 	return entries

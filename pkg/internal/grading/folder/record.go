@@ -47,7 +47,7 @@ func readRecord(path string, names []string, required int) (r *record, err error
 // GradedExercises returns the names in the column exercise of the tables that runs have extended.
 // Whoever needs a table reports it if it cannot be read.
 func (f Folder) GradedExercises() (names []string) {
-	for _, file := range []string{TimesFile, feedback.MarksFile} {
+	for _, file := range []string{TimesFile, report.MarksFile} {
 		r, err := readRecord(f.Path(file), []string{"exercise"}, 1)
 		if err != nil {
 			continue
@@ -114,7 +114,7 @@ func (r *record) save(lines [][]string) error {
 		row := make([]string, len(r.table.Rows[r.table.Header]))
 		for i, text := range line {
 			if at := r.columns[r.names[i]]; at >= 0 {
-				row[at] = class.Plain(text)
+				row[at] = roster.Plain(text)
 			}
 		}
 		r.table.Rows = append(r.table.Rows, row)

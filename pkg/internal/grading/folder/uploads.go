@@ -90,11 +90,11 @@ const unit = " points"
 // Normal returns a grade in one spelling. It returns "" for a placeholder, such as "Needs Grading".
 func Normal(cell string) string {
 	if n, ok := table.Number(cell); ok {
-		return grading.Number(n)
+		return rules.Number(n)
 	}
 	switch table.Fold(cell) {
 	case "ex", "exempt", "na":
-		return grading.ExcusedText
+		return rules.ExcusedText
 	case "", "needsgrading", "inprogress":
 		return ""
 	}
@@ -219,7 +219,7 @@ func (u *Uploads) Add(p Place, grade string, status Status) {
 		return
 	}
 	u.lines[p.Student] = append(u.lines[p.Student], upload{p, grade, status})
-	if grade != grading.ExcusedText {
+	if grade != rules.ExcusedText {
 		grade += unit
 	}
 	u.added = append(u.added, []string{table.ProtectID(p.Student), strings.Join(p.Exercises, " "), p.Table, grade, string(status),

@@ -15,7 +15,7 @@ import (
 // Sheet is one download of a grading worksheet.
 type Sheet struct {
 	Path string
-	List *class.List
+	List *roster.List
 }
 
 // Assignment is an assignment in Moodle, with its latest worksheet.
@@ -29,7 +29,7 @@ type Assignment struct {
 // assignment has all worksheets of one assignment, the latest first.
 type assignment struct {
 	sheets []Sheet
-	list   *class.List // the latest, with the rows that only earlier ones have
+	list   *roster.List // the latest, with the rows that only earlier ones have
 }
 
 // Assignments returns the assignments whose exercises are known, in the course's order. Call
@@ -74,7 +74,7 @@ func (b *Book) groupSheets() {
 		b.merge(a)
 	}
 	named := b.Worksheets
-	b.Worksheets = map[string]*class.List{}
+	b.Worksheets = map[string]*roster.List{}
 	for exercise, list := range named {
 		if a := b.assignmentWith(list); a != nil {
 			b.Worksheets[exercise] = a.list
@@ -88,15 +88,15 @@ func (b *Book) merge(a *assignment) {
 	slices.SortStableFunc(a.sheets, func(x, y Sheet) int { return cmp.Or(compareAges(y.List, x.List), b.CompareDownloads(y, x)) })
 	a.list = a.sheets[0].List
 	for _, earlier := range a.sheets[1:] {
-		dropped := slices.DeleteFunc(slices.Clone(earlier.List.Worksheet()), func(e class.Entry) bool {
+		dropped := slices.DeleteFunc(slices.Clone(earlier.List.Worksheet()), func(e roster.Entry) bool {
 			_, ok := a.list.Named(e.Student.ID)
 			return ok
 		})
-		aliases := map[string][]grading.Identity{}
+		aliases := map[string][]rules.Identity{}
 		for _, e := range dropped {
 			who, _ := b.onList(e.Student, earlier.List)
 			for _, alias := range b.enrolment[who.ID].Aliases {
-				aliases[e.Student.ID] = append(aliases[e.Student.ID], grading.Identity{Name: alias.Name, Email: alias.Email})
+				aliases[e.Student.ID] = append(aliases[e.Student.ID], rules.Identity{Name: alias.Name, Email: alias.Email})
 			}
 		}
 		if len(dropped) > 0 {
@@ -108,7 +108,7 @@ func (b *Book) merge(a *assignment) {
 // CompareDownloads guesses which of two tables is the later one, if no time shows it. That is the
 // one which agrees better with the roster, or else the one that a browser has numbered higher.
 func (b *Book) CompareDownloads(x, y Sheet) int {
-	agreement := func(list *class.List) (n int) {
+	agreement := func(list *roster.List) (n int) {
 		for _, row := range list.Students {
 			if who, ok := b.onList(row, list); ok && b.HasLeft(who.ID) {
 				n--
@@ -123,12 +123,12 @@ func (b *Book) CompareDownloads(x, y Sheet) int {
 
 // compareAges returns a positive number if x is the later download of a worksheet, and 0 if their
 // times do not tell.
-func compareAges(x, y *class.List) int { return slices.Compare(age(x, y), age(y, x)) }
+func compareAges(x, y *roster.List) int { return slices.Compare(age(x, y), age(y, x)) }
 
 // age returns numbers that grow from one download of a worksheet to the next, the most reliable
 // first: its last change, and the sums of its times of submission, of grading and of its due dates.
 // It takes only the students whom the other download also has.
-func age(sheet, other *class.List) []int64 {
+func age(sheet, other *roster.List) []int64 {
 	var last, times, gradings, dues int64
 	for _, e := range sheet.Worksheet() {
 		if _, shared := other.Named(e.Student.ID); shared {
@@ -141,7 +141,7 @@ func age(sheet, other *class.List) []int64 {
 }
 
 // assignmentWith returns the assignment of a worksheet, or nil.
-func (b *Book) assignmentWith(sheet *class.List) *assignment {
+func (b *Book) assignmentWith(sheet *roster.List) *assignment {
 	for _, same := range []func(Sheet) bool{
 		func(s Sheet) bool { return s.List == sheet },
 		func(s Sheet) bool { return sameAssignment(sheet, s.List) },
@@ -156,7 +156,7 @@ func (b *Book) assignmentWith(sheet *class.List) *assignment {
 }
 
 // timesOf returns the times that the worksheets give to a student, or to the members of a group.
-func (a *assignment) timesOf(rows []class.Entry) (times []time.Time) {
+func (a *assignment) timesOf(rows []roster.Entry) (times []time.Time) {
 	for _, s := range a.sheets {
 		var last time.Time
 		for _, row := range rows {
@@ -174,7 +174,7 @@ func (a *assignment) timesOf(rows []class.Entry) (times []time.Time) {
 
 // findWorksheets gives a worksheet to the exercises for which the course file names none. A
 // group's folder is no evidence, because it has the same name in every assignment.
-func (b *Book) findWorksheets(reports []grade.Report) {
+func (b *Book) findWorksheets(reports []verdict.Report) {
 	if len(b.Sheets) == 0 {
 		return
 	}
@@ -207,7 +207,7 @@ func (b *Book) findWorksheets(reports []grade.Report) {
 	for _, a := range b.assignments {
 		if a.list != b.Class.List && !slices.Contains(slices.Collect(maps.Values(b.Worksheets)), a.list) {
 			advice := "add the download of its assignment, or name it as an exercise's worksheet in the course file"
-			if slices.ContainsFunc(a.list.Worksheet(), func(e class.Entry) bool { return e.Group != "" }) {
+			if slices.ContainsFunc(a.list.Worksheet(), func(e roster.Entry) bool { return e.Group != "" }) {
 				advice = "groups' folders do not show their assignment, so name it as an exercise's worksheet in the course file"
 			}
 			b.warn("%s is the worksheet of no exercise, so its extensions are not used and it gets no grades: %s", a.sheets[0].Path, advice)

@@ -16,7 +16,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/text/wording"
 )
 
-// The values of grade.Report.Clock.
+// The values of verdict.Report.Clock.
 const (
 	byFile   = "file"
 	byGit    = "git"
@@ -27,9 +27,9 @@ const (
 )
 
 // read turns a verdict into an attempt without a time.
-func (b *Book) read(r grade.Report, otherAssignment bool) work {
+func (b *Book) read(r verdict.Report, otherAssignment bool) work {
 	empty := r.From.Empty
-	w := work{Attempt: grading.Attempt{Name: r.Submission, Exercise: r.Exercise, Empty: empty, OtherAssignment: otherAssignment, Score: float64(r.Score)}}
+	w := work{Attempt: rules.Attempt{Name: r.Submission, Exercise: r.Exercise, Empty: empty, OtherAssignment: otherAssignment, Score: float64(r.Score)}}
 	if r.Exercise == "" && len(b.kept) == 1 {
 		if r.Exercise, r.MaxScore = b.kept[0], b.most(b.kept[0]); empty || r.From.Problem != "" {
 			w.Exercise = r.Exercise
@@ -43,7 +43,7 @@ func (b *Book) read(r grade.Report, otherAssignment bool) work {
 	switch reason := strings.TrimRight(strings.TrimLeft(strings.TrimPrefix(r.Error, r.Submission), ": "), "."); {
 	case r.Broken && own.Problem != nil:
 		w.Problem = "your notebook for this exercise cannot be used; correct it, and grade again"
-		w.Lack = grading.NoChecks
+		w.Lack = rules.NoChecks
 	case r.Broken:
 		w.Problem = reason + "; grade again"
 	case r.Unknown != "":
@@ -64,7 +64,7 @@ func (b *Book) read(r grade.Report, otherAssignment bool) work {
 }
 
 // readOwner sets the student or the team.
-func (b *Book) readOwner(w *work, entries []class.Entry) {
+func (b *Book) readOwner(w *work, entries []roster.Entry) {
 	s, exercise := w.report.From, w.report.Exercise
 	folder := s.Origin.Student
 	if s.Origin.System != "" {
@@ -129,13 +129,13 @@ func (b *Book) isStranger(who person, folder string) bool {
 }
 
 // when returns the evidence about the time, and records it in the report.
-func (b *Book) when(w *work, entries []class.Entry) grading.When {
+func (b *Book) when(w *work, entries []roster.Entry) rules.When {
 	r := &w.report
 	var last time.Time
 	for _, e := range entries {
 		if e.Unreadable != "" && b.dated(r.Exercise) {
 			r.HandedIn = time.Time{}
-			return grading.When{Doubt: fmt.Sprintf("the date %q in the worksheet cannot be read (download it in English or German, and do not save it with a spreadsheet)", e.Unreadable)}
+			return rules.When{Doubt: fmt.Sprintf("the date %q in the worksheet cannot be read (download it in English or German, and do not save it with a spreadsheet)", e.Unreadable)}
 		}
 		if e.Student.HandedIn.After(last) {
 			last = e.Student.HandedIn
@@ -148,29 +148,29 @@ func (b *Book) when(w *work, entries []class.Entry) grading.When {
 		return b.committed(*r)
 	case r.Clock == byFile && !b.Class.Late.FileTimes && b.dated(r.Exercise):
 		r.HandedIn, r.Clock = time.Time{}, ""
-		return grading.When{Doubt: "only the time of the file is known, and copying changes it (" + b.howToDate("--file-times makes it count") + ")"}
+		return rules.When{Doubt: "only the time of the file is known, and copying changes it (" + b.howToDate("--file-times makes it count") + ")"}
 	case r.Clock == byFile:
-		return grading.When{Evidence: grading.Exact, At: r.HandedIn, Source: "the time of the file"}
+		return rules.When{Evidence: rules.Exact, At: r.HandedIn, Source: "the time of the file"}
 	case r.Clock == canvas && r.From.Origin.Late:
-		return grading.When{Evidence: grading.MarkedLate, Source: canvas, Doubt: "look up its time there, and " + b.howToDate("give points by hand")}
+		return rules.When{Evidence: rules.MarkedLate, Source: canvas, Doubt: "look up its time there, and " + b.howToDate("give points by hand")}
 	case r.Clock == canvas:
-		return grading.When{Evidence: grading.MarkedPunctual, Source: canvas}
+		return rules.When{Evidence: rules.MarkedPunctual, Source: canvas}
 	case r.Clock == moodle && w.Resit && w.OtherAssignment:
-		return grading.When{Doubt: "the worksheet has no time for a resit in another assignment (check in Moodle that it arrived by its date)"}
+		return rules.When{Doubt: "the worksheet has no time for a resit in another assignment (check in Moodle that it arrived by its date)"}
 	case r.Clock == moodle && b.Times != nil:
-		return grading.When{Doubt: "Moodle has the time only in the assignment's grading worksheet (add it to the downloads)"}
+		return rules.When{Doubt: "Moodle has the time only in the assignment's grading worksheet (add it to the downloads)"}
 	case r.Clock == moodle:
-		return grading.When{Doubt: "Moodle has the time only in the assignment's grading worksheet (name it in the course file, or use grade --roster)"}
+		return rules.When{Doubt: "Moodle has the time only in the assignment's grading worksheet (name it in the course file, or use grade --roster)"}
 	case r.HandedIn.IsZero() && b.Times != nil:
-		return grading.When{Doubt: "nothing shows the time of submission (enter it in times.csv)"}
+		return rules.When{Doubt: "nothing shows the time of submission (enter it in times.csv)"}
 	case r.HandedIn.IsZero():
-		return grading.When{Doubt: "nothing shows the time of submission"}
+		return rules.When{Doubt: "nothing shows the time of submission"}
 	}
 	source := r.Clock
 	if source == byList {
 		source = "the " + byList
 	}
-	return grading.When{Evidence: grading.Exact, At: r.HandedIn, Source: "according to " + source}
+	return rules.When{Evidence: rules.Exact, At: r.HandedIn, Source: "according to " + source}
 }
 
 // warnOfUnknownTimes names the students whose work counts as punctual without any evidence.
@@ -179,7 +179,7 @@ func (b *Book) warnOfUnknownTimes(open []work) {
 	names := map[string][]string{}
 	for _, w := range open {
 		canEarn := w.Problem == "" && !w.Empty && !w.report.Untouched && (!w.OtherAssignment || w.Resit)
-		if doubt := w.When.Doubt; w.When.Evidence == grading.NoEvidence && b.dated(w.Exercise) && canEarn && !b.isIrrelevant(w.Student) {
+		if doubt := w.When.Doubt; w.When.Evidence == rules.NoEvidence && b.dated(w.Exercise) && canEarn && !b.isIrrelevant(w.Student) {
 			if names[doubt] == nil {
 				doubts = append(doubts, doubt)
 			}

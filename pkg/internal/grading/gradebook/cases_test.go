@@ -110,7 +110,7 @@ func TestEveryExerciseThatIsDueHasAColumn(test *testing.T) {
 
 	t.course = course + "  00b: {closes: 2026-11-24}\n"
 	t.expect("Final", "||", "no file of this exercise was found for anybody")
-	t.marks = []grading.Mark{{Name: "A", Exercise: firstQuiz, Points: 40}, {Name: "B", Exercise: firstQuiz}}
+	t.marks = []rules.Mark{{Name: "A", Exercise: firstQuiz, Points: 40}, {Name: "B", Exercise: firstQuiz}}
 	t.expect("Final", "110|100|")
 	t.now = noon(20)
 	t.expect("00b", "40|0|")
@@ -225,10 +225,10 @@ func TestAGroupWithoutASubmissionGetsANoteInsteadOfAFolder(test *testing.T) {
 	t.remove("in")
 	t.write("week1.csv", worksheet([5]string{"1", "A", submitted, onTime, "One"}, [5]string{"2", "B", "No submission", "-", "Two"}))
 	t.put("week1/"+inMoodle("One_7", "04b"), 80)
-	t.marks = []grading.Mark{{Name: "B", Exercise: exercises[0].Name, Points: 40}}
+	t.marks = []rules.Mark{{Name: "B", Exercise: exercises[0].Name, Points: 40}}
 	t.expect("04b", "80|40|0")
 	reports := t.book.ForFolders(t.marks)
-	all := t.book.AddFolders(reports, func(grade.Report) bool { return false })
+	all := t.book.AddFolders(reports, func(verdict.Report) bool { return false })
 	if said := t.book.Notices.String(); len(all) != len(reports) || !strings.Contains(said, "no page for Student B in 04b") {
 		t.Errorf("%d reports became %d, and the notes are:\n%s", len(reports), len(all), said)
 	}
@@ -242,7 +242,7 @@ func TestMailedWorkGetsAFolderInMoodlesZip(test *testing.T) {
 	t.put("C/04b", 90)
 	t.expect("04b", "70|0|")
 	reports := t.book.ForFolders(nil)
-	added := t.book.AddFolders(reports, func(grade.Report) bool { return false })[len(reports):]
+	added := t.book.AddFolders(reports, func(verdict.Report) bool { return false })[len(reports):]
 	if len(added) != 1 || added[0].Student != "C" || !strings.HasSuffix(added[0].From.Path, "/week1/Student C_3_assignsubmission_file/") {
 		t.Errorf("the added reports are %+v", added)
 	}

@@ -42,13 +42,13 @@ func (b *Book) dateWork() {
 		switch at := b.recorded(w); {
 		case !at.IsZero():
 			w.report.HandedIn, w.report.Clock, w.recorded = at, byRecord, true
-			w.When = grading.When{Evidence: grading.Exact, At: at, Source: "according to the " + byRecord}
-		case w.When.Evidence != grading.NoEvidence || !b.dated(w.Exercise) || slices.ContainsFunc(w.rows, isUnreadable):
+			w.When = rules.When{Evidence: rules.Exact, At: at, Source: "according to the " + byRecord}
+		case w.When.Evidence != rules.NoEvidence || !b.dated(w.Exercise) || slices.ContainsFunc(w.rows, isUnreadable):
 		case !w.isFromMoodle() && throughMoodle[w.Exercise]:
 			w.setRange(time.Time{}, b.Now, "it did not come through Moodle, so the worksheet's time is not its own; "+b.howToDate("set the file's time and use --file-times"))
 		case b.lacksWorksheet(*w):
 			w.setRange(time.Time{}, b.Now, NoWorksheet)
-			w.When.Lack = grading.NoWorksheet
+			w.When.Lack = rules.NoWorksheet
 		case w.isFromMoodle() && w.rows != nil && !w.OtherAssignment && w.sheet.HasTimes():
 			w.setRange(time.Time{}, b.Now, "the worksheet lists no submission, so it seems older than the download; download the worksheet again")
 		}
@@ -74,10 +74,10 @@ func (b *Book) lacksWorksheet(w work) bool {
 
 func (w work) isFromMoodle() bool { return w.report.From.Origin.System == moodle }
 
-func isUnreadable(e class.Entry) bool { return e.Unreadable != "" }
+func isUnreadable(e roster.Entry) bool { return e.Unreadable != "" }
 
 func (w *work) setRange(earliest, latest time.Time, doubt string) {
-	w.When = grading.When{Evidence: grading.Between, Earliest: earliest, At: latest, Source: "at the latest", Doubt: doubt}
+	w.When = rules.When{Evidence: rules.Between, Earliest: earliest, At: latest, Source: "at the latest", Doubt: doubt}
 	w.report.HandedIn, w.report.Clock = time.Time{}, ""
 }
 
@@ -181,7 +181,7 @@ func (b *Book) dateVersions(s *submission) []work {
 	case len(versions) == 1 && len(times) == 1:
 		for _, w := range files {
 			w.report.HandedIn, w.report.Clock, w.described = times[0], byList, times[0]
-			w.When = grading.When{Evidence: grading.Exact, At: times[0], Source: "according to the " + byList}
+			w.When = rules.When{Evidence: rules.Exact, At: times[0], Source: "according to the " + byList}
 		}
 		return nil
 	}
@@ -244,10 +244,10 @@ func (b *Book) laterVersion(s *submission, unused []time.Time, downloads int) (l
 		}
 	}
 	if downloads >= len(known)+len(unused) {
-		b.note("the worksheet lists a later submission by %s on %s, but the downloads have no new file, so the earlier time counts", b.nameOf(*first), grading.Minute(last))
+		b.note("the worksheet lists a later submission by %s on %s, but the downloads have no new file, so the earlier time counts", b.nameOf(*first), rules.Minute(last))
 		return nil
 	}
-	problem := fmt.Sprintf("it lists a later submission on %s, but no new file was found; download the submissions again, and keep the earlier download", grading.Minute(last))
+	problem := fmt.Sprintf("it lists a later submission on %s, but no new file was found; download the submissions again, and keep the earlier download", rules.Minute(last))
 	if b.Times != nil {
 		problem += "; if the file has not changed, repeat its line in times.csv with this time"
 	}

@@ -30,7 +30,7 @@ var (
 
 // fromOtherAssignments reports for each report whether it was handed in for another
 // assignment than that of its exercise.
-func (b *Book) fromOtherAssignments(reports []grade.Report) []bool {
+func (b *Book) fromOtherAssignments(reports []verdict.Report) []bool {
 	byPath, of := map[string]*download{}, make([]*download, len(reports))
 	for i, r := range reports {
 		pattern := map[string]*regexp.Regexp{canvas: canvasFile, moodle: moodleFolder}[r.From.Origin.System]
@@ -66,10 +66,10 @@ func (b *Book) fromOtherAssignments(reports []grade.Report) []bool {
 	return other
 }
 
-func (b *Book) isGroup(r grade.Report) bool { return b.groupOf(r) != "" }
+func (b *Book) isGroup(r verdict.Report) bool { return b.groupOf(r) != "" }
 
 // groupOf returns the group to which some worksheet gives a report's folder, or "".
-func (b *Book) groupOf(r grade.Report) string {
+func (b *Book) groupOf(r verdict.Report) string {
 	for _, a := range b.assignments {
 		if entries := a.list.Submitters(r.From.Origin.Student); len(entries) > 0 && entries[0].Group != "" {
 			return entries[0].Group

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
-	"github.com/faultline-go/faultline/pkg/internal/grading/people"
 	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
 )
@@ -19,7 +18,7 @@ func (b *Book) followPeople() {
 	}
 	b.Sheets, b.Exports, b.Worksheets = slices.Clone(b.Sheets), slices.Clone(b.Exports), maps.Clone(b.Worksheets)
 	named := slices.Sorted(maps.Keys(b.Worksheets))
-	var tables [][]grading.Identity
+	var tables [][]rules.Identity
 	for _, s := range slices.Concat(b.Sheets, b.Exports) {
 		tables = append(tables, s.List.Identities())
 	}
@@ -32,8 +31,8 @@ func (b *Book) followPeople() {
 			renamed = append(renamed, [2]string{now.ID, r.Former.Text})
 		}
 	}
-	all, next := people.Follow(b.History, append(tables, b.recordedParticipants()...), renamed), 0
-	learn := func(list *class.List) *class.List {
+	all, next := roster.Follow(b.History, append(tables, b.recordedParticipants()...), renamed), 0
+	learn := func(list *roster.List) *roster.List {
 		if next++; list == nil {
 			return nil
 		}
@@ -52,22 +51,22 @@ func (b *Book) followPeople() {
 	}
 }
 
-func (b *Book) enrol(students []people.Student, renamed [][2]string) {
-	b.enrolment = map[string]people.Student{}
-	aliases := map[string][]grading.Identity{}
-	var left []class.Entry
+func (b *Book) enrol(students []roster.Person, renamed [][2]string) {
+	b.enrolment = map[string]roster.Person{}
+	aliases := map[string][]rules.Identity{}
+	var left []roster.Entry
 	for _, s := range students {
 		b.enrolment[s.ID], aliases[s.ID] = s, s.Aliases
-		switch who := (class.Student{ID: s.ID, Last: s.Name, Email: s.Email}); {
+		switch who := (roster.Student{ID: s.ID, Last: s.Name, Email: s.Email}); {
 		case s.Left:
-			left = append(left, class.Entry{Student: who})
+			left = append(left, roster.Entry{Student: who})
 			b.note("%s has left the class list and gets no grades; the student's files and lines can stay where they are", who)
 		case s.Formerly != "":
 			b.note("%s was earlier listed as %s, and keeps that work and those points", who, s.Formerly)
 		}
 	}
 	for _, pair := range renamed {
-		aliases[pair[0]] = append(aliases[pair[0]], grading.Identity{ID: pair[1]})
+		aliases[pair[0]] = append(aliases[pair[0]], rules.Identity{ID: pair[1]})
 	}
 	b.Roster = b.Roster.With(left, aliases)
 	b.Class.List = b.Roster
@@ -77,12 +76,12 @@ var participantFolder = regexp.MustCompile(`([^/]+)_(\d+)_assignsubmission_`)
 
 // recordedParticipants returns Moodle's numbers from the paths in the record of times, with a list
 // for each exercise. These outlast a worksheet that a later download has replaced.
-func (b *Book) recordedParticipants() (lists [][]grading.Identity) {
-	byExercise, seen := map[string][]grading.Identity{}, map[[2]string]bool{}
+func (b *Book) recordedParticipants() (lists [][]rules.Identity) {
+	byExercise, seen := map[string][]rules.Identity{}, map[[2]string]bool{}
 	for _, line := range b.Times {
 		if m := participantFolder.FindStringSubmatch(line.File); m != nil && !seen[[2]string{line.Exercise, m[2]}] {
 			seen[[2]string{line.Exercise, m[2]}] = true
-			byExercise[line.Exercise] = append(byExercise[line.Exercise], grading.Identity{ID: m[2], Name: m[1]})
+			byExercise[line.Exercise] = append(byExercise[line.Exercise], rules.Identity{ID: m[2], Name: m[1]})
 		}
 	}
 	for _, exercise := range slices.Sorted(maps.Keys(byExercise)) {
@@ -107,7 +106,7 @@ func (b *Book) isIrrelevant(id string) bool {
 
 // wasCalled reports whether a quiz was written for a student as an earlier roster had them.
 func (b *Book) wasCalled(id string, author quiz.Student) bool {
-	return slices.ContainsFunc(b.enrolment[id].Aliases, func(alias grading.Identity) bool {
+	return slices.ContainsFunc(b.enrolment[id].Aliases, func(alias rules.Identity) bool {
 		return alias.ID == author.ID && alias.Name == author.Name && (author.Email == "" || alias.Email == author.Email)
 	})
 }
@@ -115,7 +114,7 @@ func (b *Book) wasCalled(id string, author quiz.Student) bool {
 // narrowStrangers decides whose missing work a file may be if its owner is not in the class. It
 // is never that of a student who has another row in the platform's table.
 func (b *Book) narrowStrangers() {
-	unlisted := map[*class.List][]string{}
+	unlisted := map[*roster.List][]string{}
 	for i := range b.work {
 		w := &b.work[i]
 		if b.HasLeft(w.Student) && !w.report.Untouched {
@@ -133,7 +132,7 @@ func (b *Book) narrowStrangers() {
 }
 
 // tableOfStranger returns the platform's table that has a stranger's number, or nil.
-func (b *Book) tableOfStranger(w work) *class.List {
+func (b *Book) tableOfStranger(w work) *roster.List {
 	switch origin := w.report.From.Origin; {
 	case !w.Stranger:
 	case origin.System == moodle && w.rows != nil && !anonymous.MatchString(origin.Student):
@@ -149,7 +148,7 @@ func (b *Book) tableOfStranger(w work) *class.List {
 	return nil
 }
 
-func (b *Book) absentFrom(table *class.List) (ids []string) {
+func (b *Book) absentFrom(table *roster.List) (ids []string) {
 	for _, s := range b.Enrolled.Students {
 		if _, ok := table.Same(s, b.Class.List); !ok {
 			ids = append(ids, s.ID)

@@ -24,7 +24,7 @@ func TestWorkInALaterAssignmentIsNotAssumedPunctual(test *testing.T) {
 	t.put("week1/boben_2_902_04b", 100)
 	t.put("week9/axann_1_991_04b", 100)
 	t.expect("Lab", "10||10", "Ann Ax (04b-lamport-clock): ", "it seems to come from another assignment")
-	t.marks = []grading.Mark{{Name: "1", Exercise: "04b-lamport-clock", Points: 30}}
+	t.marks = []rules.Mark{{Name: "1", Exercise: "04b-lamport-clock", Points: 30}}
 	t.expect("Lab", "10|3|10")
 }
 

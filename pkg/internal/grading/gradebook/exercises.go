@@ -12,9 +12,9 @@ import (
 )
 
 // handedIn returns the exercises of the reports that pass a test, in the course's order.
-func (b *Book) handedIn(reports []grade.Report, counts func(grade.Report) bool) (names []string) {
+func (b *Book) handedIn(reports []verdict.Report, counts func(verdict.Report) bool) (names []string) {
 	for _, e := range b.Class.Exercises {
-		if slices.ContainsFunc(reports, func(r grade.Report) bool { return r.Exercise == e.Name && counts(r) }) {
+		if slices.ContainsFunc(reports, func(r verdict.Report) bool { return r.Exercise == e.Name && counts(r) }) {
 			names = append(names, e.Name)
 		}
 	}
@@ -23,31 +23,31 @@ func (b *Book) handedIn(reports []grade.Report, counts func(grade.Report) bool) 
 
 // worked returns the exercises of the course on which somebody has worked. If there are
 // none, it returns those that were handed in.
-func (b *Book) worked(reports []grade.Report) []string {
-	for _, counts := range []func(grade.Report) bool{
-		func(r grade.Report) bool { return b.inCourse(r.Exercise) && showsWork(r) },
-		func(r grade.Report) bool { return !r.Untouched },
+func (b *Book) worked(reports []verdict.Report) []string {
+	for _, counts := range []func(verdict.Report) bool{
+		func(r verdict.Report) bool { return b.inCourse(r.Exercise) && showsWork(r) },
+		func(r verdict.Report) bool { return !r.Untouched },
 	} {
 		if names := b.handedIn(reports, counts); names != nil {
 			return names
 		}
 	}
-	return b.handedIn(reports, func(grade.Report) bool { return true })
+	return b.handedIn(reports, func(verdict.Report) bool { return true })
 }
 
 // standsIn reports whether a report is on another file in place of the exercise's notebook.
-func standsIn(r grade.Report) bool { return r.From.As != "" && r.From.Problem != "" }
+func standsIn(r verdict.Report) bool { return r.From.As != "" && r.From.Problem != "" }
 
 // showsWork reports whether a file is a sign that its exercise was assigned. A blank notebook is
 // not, and neither is a backup, which has every exercise that its student has opened.
-func showsWork(r grade.Report) bool {
+func showsWork(r verdict.Report) bool {
 	return !r.Untouched && (!standsIn(r) || strings.Contains(r.Submission, number(r.Exercise)))
 }
 
 // assignmentOf returns the exercises that the class list describes, if it is a grading
 // worksheet. The worksheet does not name them, so they are those that the instructor
 // has named, or else those on which most students have worked.
-func (b *Book) assignmentOf(reports []grade.Report) (names []string, err error) {
+func (b *Book) assignmentOf(reports []verdict.Report) (names []string, err error) {
 	sheet := b.Class.List
 	if sheet.Worksheet() == nil {
 		return nil, nil
@@ -63,7 +63,7 @@ func (b *Book) assignmentOf(reports []grade.Report) (names []string, err error) 
 	if names != nil {
 		return names, nil
 	}
-	own := slices.DeleteFunc(slices.Clone(reports), func(r grade.Report) bool { return sheet.Submitters(r.From.Origin.Student) == nil })
+	own := slices.DeleteFunc(slices.Clone(reports), func(r verdict.Report) bool { return sheet.Submitters(r.From.Origin.Student) == nil })
 	if len(own) > 0 { // the other folders are from other assignments
 		reports = own
 	}
@@ -74,7 +74,7 @@ func (b *Book) assignmentOf(reports []grade.Report) (names []string, err error) 
 func stray(n, all int) bool { return n == 1 && all >= 3 || 10*n <= all }
 
 // infer takes an exercise as assigned if more than half of the students have worked on it.
-func (b *Book) infer(reports []grade.Report) (names []string, err error) {
+func (b *Book) infer(reports []verdict.Report) (names []string, err error) {
 	candidates := b.worked(reports)
 	if len(candidates) <= 1 {
 		return candidates, nil
@@ -111,15 +111,15 @@ func (b *Book) infer(reports []grade.Report) (names []string, err error) {
 
 // sameAssignment reports whether two worksheets share a participant. Moodle gives
 // students new participant numbers in each assignment.
-func sameAssignment(a, b *class.List) bool {
-	return slices.ContainsFunc(a.Worksheet(), func(e class.Entry) bool {
+func sameAssignment(a, b *roster.List) bool {
+	return slices.ContainsFunc(a.Worksheet(), func(e roster.Entry) bool {
 		s, ok := b.Named(e.Student.ID)
 		return ok && s.String() == e.Student.String()
 	})
 }
 
 // assigned returns the exercises for which the class gets a result.
-func (b *Book) assigned(reports []grade.Report, assignment []string) []string {
+func (b *Book) assigned(reports []verdict.Report, assignment []string) []string {
 	switch {
 	case b.Asked != nil:
 		return b.Asked
@@ -128,7 +128,7 @@ func (b *Book) assigned(reports []grade.Report, assignment []string) []string {
 	}
 	names := b.worked(reports)
 	for _, e := range b.Course.Exercises {
-		if grading.DaysLate(b.due(e.Name), b.Now) > 0 && b.mayAdd(e.Name) && !slices.Contains(names, e.Name) {
+		if rules.DaysLate(b.due(e.Name), b.Now) > 0 && b.mayAdd(e.Name) && !slices.Contains(names, e.Name) {
 			names = append(names, e.Name)
 		}
 	}
@@ -166,16 +166,16 @@ func (b *Book) hasFile(exercise string) bool {
 
 // Uncollected returns a notice for each exercise that is due, but of which no file was found.
 // It leaves out those for which the shown reports say so, or give everybody points by hand.
-func (b *Book) Uncollected(shown []grade.Report) (notices grading.Notices) {
+func (b *Book) Uncollected(shown []verdict.Report) (notices rules.Notices) {
 	for _, exercise := range b.kept {
-		if !b.mayAdd(exercise) || b.hasFile(exercise) || grading.DaysLate(b.due(exercise), b.Now) == 0 {
+		if !b.mayAdd(exercise) || b.hasFile(exercise) || rules.DaysLate(b.due(exercise), b.Now) == 0 {
 			continue
 		}
-		own := slices.DeleteFunc(slices.Clone(shown), func(r grade.Report) bool { return r.Exercise != exercise })
-		allByHand := len(own) > 0 && !slices.ContainsFunc(own, func(r grade.Report) bool { return !r.ByHand })
-		if !allByHand && !slices.ContainsFunc(own, func(r grade.Report) bool { return r.Lack == grading.NoDownload }) {
+		own := slices.DeleteFunc(slices.Clone(shown), func(r verdict.Report) bool { return r.Exercise != exercise })
+		allByHand := len(own) > 0 && !slices.ContainsFunc(own, func(r verdict.Report) bool { return !r.ByHand })
+		if !allByHand && !slices.ContainsFunc(own, func(r verdict.Report) bool { return r.Lack == rules.NoDownload }) {
 			text := number(exercise) + " is due, but no file of it was found: add its download, unless it is graded by hand"
-			notices.Add(grading.Notice{Text: text, Decision: !slices.Contains(b.expected, exercise)})
+			notices.Add(rules.Notice{Text: text, Decision: !slices.Contains(b.expected, exercise)})
 		}
 	}
 	return notices
@@ -183,8 +183,8 @@ func (b *Book) Uncollected(shown []grade.Report) (notices grading.Notices) {
 
 // keepOnly removes the reports on other exercises, and says so. A student who has no
 // other report keeps one without a score.
-func (b *Book) keepOnly(exercises []string, reports []grade.Report) (kept []grade.Report) {
-	other := func(r grade.Report) bool { return r.Exercise != "" && !slices.Contains(exercises, r.Exercise) }
+func (b *Book) keepOnly(exercises []string, reports []verdict.Report) (kept []verdict.Report) {
+	other := func(r verdict.Report) bool { return r.Exercise != "" && !slices.Contains(exercises, r.Exercise) }
 	has := map[string]bool{}
 	for _, r := range reports {
 		has[r.Student] = has[r.Student] || !other(r)
@@ -203,7 +203,7 @@ func (b *Book) keepOnly(exercises []string, reports []grade.Report) (kept []grad
 		}
 		if !has[r.Student] {
 			has[r.Student], r.From.Empty = true, true
-			kept = append(kept, grade.Report{Submission: r.Submission, Student: r.Student, From: r.From, Exercise: exercises[0], MaxScore: b.most(exercises[0]),
+			kept = append(kept, verdict.Report{Submission: r.Submission, Student: r.Student, From: r.From, Exercise: exercises[0], MaxScore: b.most(exercises[0]),
 				Error: fmt.Sprintf("nothing of %s was handed in, only a notebook of %s", exercises[0], r.Exercise)})
 		}
 	}

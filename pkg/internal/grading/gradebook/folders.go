@@ -10,7 +10,7 @@ import (
 // AddFolders extends the result of [Book.ForFolders] for the students who have no submission in
 // Moodle, but have other work, points by hand or a comment. Each gets a copy of a report that
 // lies in the folder which the worksheet's participant number gives them.
-func (b *Book) AddFolders(reports []grade.Report, hasComment func(grade.Report) bool) []grade.Report {
+func (b *Book) AddFolders(reports []verdict.Report, hasComment func(verdict.Report) bool) []verdict.Report {
 	served := map[[2]string]bool{}
 	for _, r := range reports {
 		if r.From.Origin.System == moodle && r.From.Origin.Student != "" {
@@ -39,7 +39,7 @@ func (b *Book) AddFolders(reports []grade.Report, hasComment func(grade.Report) 
 
 // placeInMoodle returns the download and the folder for a student's page. It prefers the student's
 // folder with other work for the assignment, and then a download with work on the exercise.
-func (b *Book) placeInMoodle(r grade.Report, sheet *class.List, folder string) (download, name string) {
+func (b *Book) placeInMoodle(r verdict.Report, sheet *roster.List, folder string) (download, name string) {
 	download = r.Exercise + "/" // there may be no download at all
 	for _, w := range b.work {
 		m := moodleFolder.FindStringSubmatch(w.report.From.Path)

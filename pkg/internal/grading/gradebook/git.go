@@ -20,7 +20,7 @@ import (
 // commit before the deadline, and the last one of each late day that costs less. It
 // also removes the repository from submissions whose commits do not show when they
 // were handed in.
-func (b *Book) Revisions(ctx context.Context, submissions []grade.Submission) []grade.Submission {
+func (b *Book) Revisions(ctx context.Context, submissions []verdict.Submission) []verdict.Submission {
 	if !slices.ContainsFunc(b.Class.Exercises, func(e *exercise.Exercise) bool { return b.dated(e.Name) }) {
 		return submissions
 	}
@@ -34,12 +34,12 @@ func (b *Book) Revisions(ctx context.Context, submissions []grade.Submission) []
 	owners := make([]work, len(submissions))
 	for i, s := range submissions {
 		if histories[i].revisions != nil {
-			owners[i].report = grade.Report{From: s, Exercise: histories[i].exercise}
+			owners[i].report = verdict.Report{From: s, Exercise: histories[i].exercise}
 			b.readOwner(&owners[i], nil)
 		}
 	}
 	course := b.stateRules().Index()
-	var all []grade.Submission
+	var all []verdict.Submission
 	for i, s := range submissions {
 		h := histories[i]
 		if h.revisions == nil {
@@ -67,7 +67,7 @@ func (b *Book) Revisions(ctx context.Context, submissions []grade.Submission) []
 
 // ignoreSharedRepositories handles a repository with the work of several students. It is
 // usually the instructor's, and then its commits show when the work was collected.
-func (b *Book) ignoreSharedRepositories(submissions []grade.Submission) {
+func (b *Book) ignoreSharedRepositories(submissions []verdict.Submission) {
 	owner, shared := map[string]string{}, map[string]bool{}
 	for _, s := range submissions {
 		if other, seen := owner[s.Repository]; seen && other != s.Student && s.Repository != "" && s.Origin.System == "" {
@@ -86,16 +86,16 @@ func (b *Book) ignoreSharedRepositories(submissions []grade.Submission) {
 // history is what git knows about a notebook that has a deadline.
 type history struct {
 	exercise    string
-	revisions   []class.Revision // newest first
+	revisions   []roster.Revision // newest first
 	uncommitted bool
 }
 
-func (b *Book) historyOf(s grade.Submission) (h history) {
+func (b *Book) historyOf(s verdict.Submission) (h history) {
 	if s.Repository == "" || s.Origin.System != "" || s.Problem != "" {
 		return h
 	}
 	h.exercise = s.As
-	if e, err := grade.Identify(s.Path, b.Class.Exercises); err == nil {
+	if e, err := verdict.Identify(s.Path, b.Class.Exercises); err == nil {
 		h.exercise = e.Name
 	} else if h.exercise == "" {
 		h.exercise = b.namedIn(s.Path) // the last commit may have broken the file
@@ -103,7 +103,7 @@ func (b *Book) historyOf(s grade.Submission) (h history) {
 	if !b.dated(h.exercise) {
 		return h
 	}
-	if h.revisions = class.History(s.Repository, s.Path); len(h.revisions) > 0 {
+	if h.revisions = roster.History(s.Repository, s.Path); len(h.revisions) > 0 {
 		h.uncommitted = differs(s, h.revisions[0])
 	}
 	return h
@@ -120,7 +120,7 @@ func (b *Book) namedIn(path string) string {
 }
 
 // differs reports whether the file has changed since a revision, apart from line endings.
-func differs(s grade.Submission, last class.Revision) bool {
+func differs(s verdict.Submission, last roster.Revision) bool {
 	const limit = 100 << 20
 	if info, err := os.Lstat(s.Path); err != nil || !info.Mode().IsRegular() || info.Size() > limit {
 		return false // grading says what is wrong with the file
@@ -134,9 +134,9 @@ func differs(s grade.Submission, last class.Revision) bool {
 }
 
 // earlier returns the revisions that could earn more than the later ones.
-func (b *Book) earlier(s grade.Submission, h history, term grading.Term) (attempts []grade.Submission) {
+func (b *Book) earlier(s verdict.Submission, h history, term rules.Term) (attempts []verdict.Submission) {
 	cost := func(at time.Time) float64 {
-		if class.DaysLate(term.Due, at) == 0 {
+		if roster.DaysLate(term.Due, at) == 0 {
 			return -1 // even without a penalty, the version at the deadline is an attempt
 		}
 		return term.Penalty(at)
@@ -153,26 +153,26 @@ func (b *Book) earlier(s grade.Submission, h history, term grading.Term) (attemp
 }
 
 // committed returns what git knows about the time of a version.
-func (b *Book) committed(r grade.Report) grading.When {
-	when := grading.When{Evidence: grading.Exact, At: r.HandedIn, Source: "the time of the commit"}
+func (b *Book) committed(r verdict.Report) rules.When {
+	when := rules.When{Evidence: rules.Exact, At: r.HandedIn, Source: "the time of the commit"}
 	revision, known := b.revisions[[2]string{r.From.Path, r.From.Revision}]
 	switch {
 	case !known || revision.Earliest.Equal(revision.Time):
 		return when
 	case revision.Earliest.IsZero():
-		when.Doubt = fmt.Sprintf("the history of this shallow clone begins on %s; run git fetch --unshallow in it", grading.Minute(revision.Time))
+		when.Doubt = fmt.Sprintf("the history of this shallow clone begins on %s; run git fetch --unshallow in it", rules.Minute(revision.Time))
 	default:
-		when.Doubt = fmt.Sprintf("its author's date is %s, but it was committed on %s, as after a rebase or an amended commit; look up when it was first pushed", grading.Minute(revision.Earliest), grading.Minute(revision.Time))
+		when.Doubt = fmt.Sprintf("its author's date is %s, but it was committed on %s, as after a rebase or an amended commit; look up when it was first pushed", rules.Minute(revision.Earliest), rules.Minute(revision.Time))
 	}
-	when.Evidence, when.Earliest = grading.Between, revision.Earliest
+	when.Evidence, when.Earliest = rules.Between, revision.Earliest
 	return when
 }
 
 // bestRevisions keeps one report for each file and student: that of the version with the
 // most points. If that is an earlier version, its note says what the latest one earned.
-func bestRevisions(reports []grade.Report) (kept []grade.Report) {
+func bestRevisions(reports []verdict.Report) (kept []verdict.Report) {
 	type file struct{ student, exercise, path string }
-	at, latest := map[file]int{}, map[int]grade.Report{}
+	at, latest := map[file]int{}, map[int]verdict.Report{}
 	for _, r := range reports {
 		key := file{r.Student, r.Exercise, r.From.Path}
 		i, seen := at[key]
@@ -186,7 +186,7 @@ func bestRevisions(reports []grade.Report) (kept []grade.Report) {
 		case r.Judged() && (!kept[i].Judged() || r.Points() > kept[i].Points()):
 			last := "cannot be graded"
 			if l := latest[i]; l.Judged() {
-				last = fmt.Sprintf("has %s points from the checks, of which %s would count", class.Number(float64(l.Score)), class.Number(l.Points()))
+				last = fmt.Sprintf("has %s points from the checks, of which %s would count", roster.Number(float64(l.Score)), roster.Number(l.Points()))
 			}
 			r.Note = strings.TrimSpace(fmt.Sprintf("%s This is the version of commit %.8s (%s), which is the best attempt. The latest version %s.",
 				r.Note, r.From.Revision, r.HandedIn.Local().Format("2006-01-02 15:04"), last))

@@ -13,7 +13,6 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
 	"github.com/faultline-go/faultline/pkg/internal/grading/coursefile"
-	"github.com/faultline-go/faultline/pkg/internal/grading/people"
 	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
@@ -22,19 +21,19 @@ import (
 // Options describe a class and what is wanted of its grades.
 type Options struct {
 	// Class has the list for this run, which need not be the course's roster.
-	Class  grade.Class
+	Class  verdict.Class
 	Course coursefile.Course
 	// Roster is the list that the course file names, or nil.
-	Roster *class.List
+	Roster *roster.List
 	// Worksheets are the grading worksheets that the course file names, by exercise.
-	Worksheets map[string]*class.List
+	Worksheets map[string]*roster.List
 	// Sheets are further worksheets, in any order and with any number for one assignment. The
 	// book finds their exercises through the participant numbers in the downloads.
 	Sheets []Sheet
 	// Exports are the gradebooks of Canvas or Blackboard.
 	Exports []Sheet
 	// History leads up to the Roster. It is nil if none is kept.
-	History people.History
+	History roster.Changes
 	// Times are the times that earlier runs have recorded, or that the instructor has entered.
 	// They are nil if no such record is kept.
 	Times []Time
@@ -52,9 +51,9 @@ type Options struct {
 type Book struct {
 	Options
 	// Enrolled is the list of this run. Class.List and Roster also have those who have left.
-	Enrolled *class.List
+	Enrolled *roster.List
 	// Notices are what the instructor must be told.
-	Notices grading.Notices
+	Notices rules.Notices
 
 	expected   []string // the exercises that have points by hand
 	teams      []team
@@ -62,10 +61,10 @@ type Book struct {
 	resits     []resit
 	renamed    Renamed
 	people     persons
-	enrolment  map[string]people.Student    // by ID, if there is a History
-	unmasked   map[string]string            // the ID on the list of each anonymous participant who has handed in a quiz
-	revisions  map[[2]string]class.Revision // by the submission's path and revision
-	folders    map[[2]string]string         // a student's ID or a group's name, by the name in the path and the exercise
+	enrolment  map[string]roster.Person      // by ID, if there is a History
+	unmasked   map[string]string             // the ID on the list of each anonymous participant who has handed in a quiz
+	revisions  map[[2]string]roster.Revision // by the submission's path and revision
+	folders    map[[2]string]string          // a student's ID or a group's name, by the name in the path and the exercise
 
 	assignments []*assignment
 	linesOf     map[string][]int // the indexes into Times, by student or team
@@ -73,28 +72,28 @@ type Book struct {
 	assignment []string // the exercises that the run's list describes, if it is a worksheet
 	kept       []string // the exercises in which the class gets a result
 	work       []work
-	rules      grading.Rules
-	ownCode    []grading.Exercise // the columns for questions on own code
+	rules      rules.Rules
+	ownCode    []rules.Exercise // the columns for questions on own code
 }
 
 // work is a verdict, with what was read from it.
 type work struct {
-	grading.Attempt
-	report grade.Report
-	sheet  *class.List   // the worksheet that describes it, or nil
+	rules.Attempt
+	report verdict.Report
+	sheet  *roster.List  // the worksheet that describes it, or nil
 	group  bool          // Moodle has one folder for all members of its team
 	author *quiz.Student // for whom a graded quiz was written
 	answer string        // the written one
 
-	rows      []class.Entry // its rows in the worksheet
-	owner     string        // the student or team in whose folder it was found
-	hash      string        // see content
-	recorded  bool          // its time comes from Options.Times
-	described time.Time     // the time that a worksheet gives it beyond doubt
-	changed   time.Time     // a worksheet's time that is after the recorded one, and that no file has
-	later     bool          // it stands for a later version that no download has
+	rows      []roster.Entry // its rows in the worksheet
+	owner     string         // the student or team in whose folder it was found
+	hash      string         // see content
+	recorded  bool           // its time comes from Options.Times
+	described time.Time      // the time that a worksheet gives it beyond doubt
+	changed   time.Time      // a worksheet's time that is after the recorded one, and that no file has
+	later     bool           // it stands for a later version that no download has
 
-	doubts grading.Notices // the decisions that points by hand settle
+	doubts rules.Notices // the decisions that points by hand settle
 }
 
 func (w *work) doubt(format string, args ...any) { w.doubts.Decide(format, args...) }
@@ -102,7 +101,7 @@ func (w *work) doubt(format string, args ...any) { w.doubts.Decide(format, args.
 // New looks up the students that the course file names. The error names the line of
 // one who is not on the roster.
 func New(o Options) (*Book, error) {
-	b := &Book{Options: o, people: persons{byID: map[string]person{}}, revisions: map[[2]string]class.Revision{}, folders: map[[2]string]string{}, unmasked: map[string]string{}}
+	b := &Book{Options: o, people: persons{byID: map[string]person{}}, revisions: map[[2]string]roster.Revision{}, folders: map[[2]string]string{}, unmasked: map[string]string{}}
 	b.Enrolled = o.Class.List
 	b.followPeople()
 	if b.Class.List != nil {
@@ -115,7 +114,7 @@ func New(o Options) (*Book, error) {
 }
 
 // Read turns verdicts into attempts, and finds out which exercises are graded.
-func (b *Book) Read(reports []grade.Report) (err error) {
+func (b *Book) Read(reports []verdict.Report) (err error) {
 	reports = b.addWrittenShares(reports)
 	b.findWorksheets(reports)
 	if b.assignment, err = b.assignmentOf(reports); err != nil {
@@ -152,7 +151,7 @@ func (b *Book) Read(reports []grade.Report) (err error) {
 }
 
 // WarnOfDoubts reports the work whose points or time may be wrong, unless points by hand replace its grade.
-func (b *Book) WarnOfDoubts(marks []grading.Mark) {
+func (b *Book) WarnOfDoubts(marks []rules.Mark) {
 	rules := b.rules
 	rules.Marks = marks
 	course := rules.Index()
@@ -174,7 +173,7 @@ func (b *Book) Student(name, exercise string) (string, bool) {
 	if id, ok := b.folders[[2]string{name, exercise}]; ok {
 		return id, true
 	}
-	for _, list := range []*class.List{b.Class.List, b.Worksheets[exercise], b.Roster} {
+	for _, list := range []*roster.List{b.Class.List, b.Worksheets[exercise], b.Roster} {
 		if s, ok := list.Named(name); ok {
 			s, ok = b.onList(s, list)
 			return b.canonical(s).ID, ok
@@ -191,10 +190,10 @@ func (b *Book) Student(name, exercise string) (string, bool) {
 // Ambiguous reports whether a name fits both a student and one of Moodle's groups.
 func (b *Book) Ambiguous(name, exercise string) bool {
 	sheet := b.sheetOf(exercise)
-	if !slices.ContainsFunc(sheet.Worksheet(), func(e class.Entry) bool { return e.Group == name }) {
+	if !slices.ContainsFunc(sheet.Worksheet(), func(e roster.Entry) bool { return e.Group == name }) {
 		return false
 	}
-	return slices.ContainsFunc([]*class.List{b.Class.List, sheet, b.Roster}, func(l *class.List) bool {
+	return slices.ContainsFunc([]*roster.List{b.Class.List, sheet, b.Roster}, func(l *roster.List) bool {
 		_, ok := l.Named(name)
 		return ok
 	})

@@ -13,7 +13,7 @@ import (
 
 // person is somebody who may get a grade.
 type person struct {
-	class.Student
+	roster.Student
 	listed bool // on this run's list
 	// author is the student for whom the quiz of an anonymous participant was written.
 	author *quiz.Student
@@ -36,8 +36,8 @@ type name struct {
 	coursefile.Value
 	// here is the student on this run's list. Its ID is empty if the list, which may cover
 	// only a part of the class, has no such student.
-	here     class.Student
-	onRoster class.Student // zero without a roster
+	here     roster.Student
+	onRoster roster.Student // zero without a roster
 }
 
 // lookUp finds a student whom the course file names.
@@ -52,7 +52,7 @@ func (b *Book) lookUp(written coursefile.Value) (name, error) {
 		return n, b.Course.Errorf(n.Line, "%q is not on the roster, or fits several students: use an e-mail address or ID from %s", n.Text, b.Course.Roster.Text)
 	}
 	if b.Class.List == nil {
-		n.here = class.Student{ID: n.Text}
+		n.here = roster.Student{ID: n.Text}
 	} else {
 		n.here, _ = b.Class.List.Named(n.Text)
 	}
@@ -75,7 +75,7 @@ func (b *Book) idsOf(n name) (ids []string) {
 
 // onList returns the student of this run's list who is s on another list. Without a
 // list for the run, the student gets an ID that is the same in every assignment.
-func (b *Book) onList(s class.Student, from *class.List) (class.Student, bool) {
+func (b *Book) onList(s roster.Student, from *roster.List) (roster.Student, bool) {
 	if b.Class.List != nil {
 		return b.Class.List.Same(s, from)
 	}
@@ -87,7 +87,7 @@ func (b *Book) onList(s class.Student, from *class.List) (class.Student, bool) {
 
 // canonical gives a member of a team the ID that the course file uses. Without a list,
 // the folder and the file may spell it differently.
-func (b *Book) canonical(who class.Student) class.Student {
+func (b *Book) canonical(who roster.Student) roster.Student {
 	if b.Class.List != nil {
 		return who
 	}
@@ -102,7 +102,7 @@ func (b *Book) canonical(who class.Student) class.Student {
 
 // is reports whether a submission's owner is a student whom the course file names.
 // Without a list, the file's text is compared with whatever is known of the owner.
-func (b *Book) is(owner, named class.Student) bool {
+func (b *Book) is(owner, named roster.Student) bool {
 	if b.Class.List != nil {
 		return owner.ID != "" && owner.ID == named.ID
 	}

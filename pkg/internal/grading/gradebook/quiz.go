@@ -23,7 +23,7 @@ type rename struct {
 
 // Wrote reports whether a quiz was written for a student of a list, possibly under a former
 // name. A rename never gives a student the quiz of somebody who is still on the list.
-func (renamed Renamed) Wrote(list *class.List, who class.Student, author quiz.Student) bool {
+func (renamed Renamed) Wrote(list *roster.List, who roster.Student, author quiz.Student) bool {
 	return isWrittenFor(author, list, who) || who.ID != "" && slices.ContainsFunc(renamed, func(r rename) bool {
 		return (who.ID == r.who.here.ID || who == r.who.onRoster) && isCalled(author, r.former) && !isListed(author, list)
 	})
@@ -31,7 +31,7 @@ func (renamed Renamed) Wrote(list *class.List, who class.Student, author quiz.St
 
 // isWrittenFor reports whether the author of a quiz is a student of a list. That list may number
 // its students differently from the one with which the quiz was written.
-func isWrittenFor(author quiz.Student, list *class.List, who class.Student) bool {
+func isWrittenFor(author quiz.Student, list *roster.List, who roster.Student) bool {
 	_, unique := list.Named(author.Name)
 	switch {
 	case who.ID == "":
@@ -45,8 +45,8 @@ func isWrittenFor(author quiz.Student, list *class.List, who class.Student) bool
 }
 
 // isListed reports whether the author of a quiz is on a list, which may be nil.
-func isListed(author quiz.Student, list *class.List) bool {
-	return list != nil && slices.ContainsFunc(list.Students, func(s class.Student) bool { return isWrittenFor(author, list, s) })
+func isListed(author quiz.Student, list *roster.List) bool {
+	return list != nil && slices.ContainsFunc(list.Students, func(s roster.Student) bool { return isWrittenFor(author, list, s) })
 }
 
 // readRename refuses a line that would let one quiz count for two students.
@@ -69,7 +69,7 @@ func (b *Book) readRename(written coursefile.Rename) error {
 }
 
 // classmate returns the student whom a text names, unless that is who.
-func (b *Book) classmate(who name, text string) (class.Student, bool) {
+func (b *Book) classmate(who name, text string) (roster.Student, bool) {
 	list, self := b.Roster, who.onRoster
 	if list == nil {
 		list, self = b.Class.List, who.here
@@ -83,18 +83,18 @@ func isCalled(s quiz.Student, text string) bool {
 }
 
 // Wrote reports whether a quiz was written for a student of this run's list.
-func (b *Book) Wrote(who class.Student, author quiz.Student) bool {
+func (b *Book) Wrote(who roster.Student, author quiz.Student) bool {
 	return b.wasCalled(who.ID, author) || b.renamed.Wrote(b.Class.List, who, author)
 }
 
 // MayResit reports whether the course file sets a resit for a student of this run's list.
-func (b *Book) MayResit(who class.Student) bool {
+func (b *Book) MayResit(who roster.Student) bool {
 	return slices.ContainsFunc(b.resits, func(x resit) bool { return x.who.here.ID == who.ID })
 }
 
 // HowToAccept returns the advice for a quiz that was written for somebody else. It returns
 // "" if that is another student of the class.
-func (b *Book) HowToAccept(who class.Student, author quiz.Student) string {
+func (b *Book) HowToAccept(who roster.Student, author quiz.Student) string {
 	if isListed(author, b.Class.List) || isListed(author, b.Roster) {
 		return ""
 	}
@@ -200,7 +200,7 @@ func (b *Book) checkAuthor(w *work, author quiz.Student, folders []string) {
 }
 
 // AnonymousIn returns the participants of an anonymous worksheet, unless it is this run's list.
-func (b *Book) AnonymousIn(sheet *class.List) (participants []class.Entry) {
+func (b *Book) AnonymousIn(sheet *roster.List) (participants []roster.Entry) {
 	for _, e := range sheet.Worksheet() {
 		if sheet != b.Class.List && anonymous.MatchString(e.Student.String()) {
 			participants = append(participants, e)
@@ -231,13 +231,13 @@ func (b *Book) unmask(w *work, author quiz.Student) {
 }
 
 // writtenFor returns the student of this run's list who is the author of a quiz.
-func (b *Book) writtenFor(author quiz.Student) (class.Student, bool) {
+func (b *Book) writtenFor(author quiz.Student) (roster.Student, bool) {
 	for _, s := range b.Class.List.Students {
 		if b.Wrote(s, author) {
 			return s, true
 		}
 	}
-	return class.Student{}, false
+	return roster.Student{}, false
 }
 
 func (b *Book) isAuthor(who person, author quiz.Student) bool {

@@ -26,7 +26,7 @@ func quizTerm(test *testing.T) *term {
 // answer hands in a quiz that was written for the student with that letter.
 func (t *term) answer(name, letter string, score int) {
 	author := quiz.Student{ID: letter, Name: "Student " + letter, Email: letter + "@example.org", Resit: strings.HasSuffix(name, resitQuiz)}
-	t.write("in/"+name+".ipynb", madeUp(verdict{Score: score, Author: &author}))
+	t.write("in/"+name+".ipynb", madeUp(fakeVerdict{Score: score, Author: &author}))
 }
 
 func TestAResitHidesTheTimeOfTheFirstQuiz(test *testing.T) {
@@ -106,7 +106,7 @@ func TestAPageShowsNoClassmateAndNoFolder(test *testing.T) {
 		if _, said, err := t.run(); err != nil || !strings.Contains(said, "written for Student A") {
 			t.Fatalf("the instructor is not told: %v\n%s", err, said)
 		}
-		pages, err := feedback.Class{Exercises: exercises, Reports: t.reports}.Pages()
+		pages, err := report.Class{Exercises: exercises, Reports: t.reports}.Pages()
 		t.must(err)
 		page := string(pages[len(pages)-1].Data)
 		if strings.Contains(page, "Student A") || strings.Contains(page, t.dir) || !strings.Contains(page, "Also handed in: 04b.ipynb.") {
@@ -119,7 +119,7 @@ func TestAnAnonymousQuizCountsAfterIdentitiesAreRevealed(test *testing.T) {
 	t := quizTerm(test)
 	t.write("quiz.csv", worksheet([5]string{"900", "A", submitted, onTime}, [5]string{"90", "B", submitted, onTime}))
 	for _, folder := range []string{"Student A_900", "Student B_90"} {
-		t.write("in/"+inMoodle(folder, firstQuiz+".ipynb"), madeUp(verdict{Score: 80, Author: &quiz.Student{ID: "Participant 900"}}))
+		t.write("in/"+inMoodle(folder, firstQuiz+".ipynb"), madeUp(fakeVerdict{Score: 80, Author: &quiz.Student{ID: "Participant 900"}}))
 	}
 	t.expect("00b", "80||0")
 }

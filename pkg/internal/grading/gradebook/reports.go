@@ -15,8 +15,8 @@ import (
 
 // Reports returns the grades, as a report for each attempt and each of its owners. For a
 // whole class, there is also one for each assigned exercise that a student has not handed in.
-func (b *Book) Reports(marks []grading.Mark) []grade.Report {
-	byAttempt, missing := make([][]grade.Report, len(b.work)), []grade.Report(nil)
+func (b *Book) Reports(marks []rules.Mark) []verdict.Report {
+	byAttempt, missing := make([][]verdict.Report, len(b.work)), []verdict.Report(nil)
 	for _, g := range b.grades(marks) {
 		for _, result := range g.Results {
 			i := result.Attempt
@@ -29,7 +29,7 @@ func (b *Book) Reports(marks []grading.Mark) []grade.Report {
 			if i >= 0 {
 				byAttempt[i] = append(byAttempt[i], b.show(b.work[i], g, result))
 			} else if b.Class.List != nil || !g.Pending {
-				nothing := grade.Report{Exercise: g.Exercise, MaxScore: b.most(g.Exercise), Error: "nothing was handed in"}
+				nothing := verdict.Report{Exercise: g.Exercise, MaxScore: b.most(g.Exercise), Error: "nothing was handed in"}
 				missing = append(missing, b.show(work{report: nothing}, g, result))
 			}
 		}
@@ -40,15 +40,15 @@ func (b *Book) Reports(marks []grading.Mark) []grade.Report {
 		}
 	}
 	reports := append(b.withholdKey(bestRevisions(slices.Concat(append(byAttempt, missing)...))), b.ownCodeReports(marks)...)
-	return slices.DeleteFunc(reports, func(r grade.Report) bool { return b.HasLeft(r.Student) })
+	return slices.DeleteFunc(reports, func(r verdict.Report) bool { return b.HasLeft(r.Student) })
 }
 
 // grades applies the rules for the students of this run.
-func (b *Book) grades(marks []grading.Mark) []grading.Grade {
-	rules := b.rules
-	rules.Marks = marks
-	attempts := convert.All(b.work, func(w work) grading.Attempt { return w.Attempt })
-	return slices.DeleteFunc(grading.Grades(rules, attempts), func(g grading.Grade) bool { return strings.HasPrefix(g.Student, absent) })
+func (b *Book) grades(marks []rules.Mark) []rules.Grade {
+	policy := b.rules
+	policy.Marks = marks
+	attempts := convert.All(b.work, func(w work) rules.Attempt { return w.Attempt })
+	return slices.DeleteFunc(rules.Grades(policy, attempts), func(g rules.Grade) bool { return strings.HasPrefix(g.Student, absent) })
 }
 
 func (b *Book) firstMember(w work) string {
@@ -62,31 +62,31 @@ func (b *Book) firstMember(w work) string {
 
 // ForFolders is Reports for the pages that go back into Moodle. All members of a group see
 // the page in its folder, so its reports leave out what was given to one of them.
-func (b *Book) ForFolders(marks []grading.Mark) []grade.Report {
-	forStudent := func(m grading.Mark) bool { _, ok := b.people.byID[m.Name]; return ok }
+func (b *Book) ForFolders(marks []rules.Mark) []verdict.Report {
+	forStudent := func(m rules.Mark) bool { _, ok := b.people.byID[m.Name]; return ok }
 	groups := map[string]bool{}
 	for _, w := range b.work {
 		groups[w.Name] = w.group && w.Team != ""
 	}
-	own := slices.DeleteFunc(b.Reports(marks), func(r grade.Report) bool { return groups[r.Submission] })
-	shared := slices.DeleteFunc(b.Reports(slices.DeleteFunc(slices.Clone(marks), forStudent)), func(r grade.Report) bool { return !groups[r.Submission] })
+	own := slices.DeleteFunc(b.Reports(marks), func(r verdict.Report) bool { return groups[r.Submission] })
+	shared := slices.DeleteFunc(b.Reports(slices.DeleteFunc(slices.Clone(marks), forStudent)), func(r verdict.Report) bool { return !groups[r.Submission] })
 	return append(own, shared...)
 }
 
 // ownedBy returns the report on some work as that of one student.
-func (b *Book) ownedBy(w work, id string) grade.Report {
+func (b *Book) ownedBy(w work, id string) verdict.Report {
 	r, who := w.report, b.people.byID[id]
 	if id != w.Student && !w.group {
 		r.From.Origin.Student = b.FolderOf(who.Student, w.sheet)
 	}
 	if r.Student, r.From.Student, r.From.Who = id, id, who.Student; !who.listed && b.Class.List != nil {
-		r.From.Who = class.Student{}
+		r.From.Who = roster.Student{}
 	}
 	return r
 }
 
 // show returns the report that displays a result.
-func (b *Book) show(w work, g grading.Grade, result grading.Result) grade.Report {
+func (b *Book) show(w work, g rules.Grade, result rules.Result) verdict.Report {
 	r := b.ownedBy(w, g.Student)
 	note := func(text string) { r.Note = strings.TrimSpace(r.Note + " " + text) }
 	if r.Team, r.Due = g.Team, g.Due; g.Team != "" && r.Submission != "" {
@@ -113,7 +113,7 @@ func (b *Book) show(w work, g grading.Grade, result grading.Result) grade.Report
 		hundredths := math.Round(100 * (result.Points.Least + r.Penalty))
 		r.Score, r.Fraction, r.ByHand = int(hundredths)/100, math.Mod(hundredths, 100)/100, true
 		if r.Fraction != 0 {
-			result.ByHand += grading.ExactScore(hundredths / 100)
+			result.ByHand += rules.ExactScore(hundredths / 100)
 		}
 		r.Note = strings.TrimSpace(result.ByHand + " " + r.Note)
 	case !r.Judged() && !g.Pending && !r.Broken: // it has 0 points, whatever it contains
@@ -122,11 +122,11 @@ func (b *Book) show(w work, g grading.Grade, result grading.Result) grade.Report
 	return r
 }
 
-func (b *Book) failedChecks(r grade.Report) (checks []grade.Check) {
+func (b *Book) failedChecks(r verdict.Report) (checks []verdict.Check) {
 	for _, e := range b.Class.Exercises {
 		for _, c := range e.Checks {
 			if e.Name == r.Exercise {
-				checks = append(checks, grade.Check{Name: c.Name, Points: c.Points, Message: "Not judged: " + r.Error})
+				checks = append(checks, verdict.Check{Name: c.Name, Points: c.Points, Message: "Not judged: " + r.Error})
 			}
 		}
 	}
@@ -135,8 +135,8 @@ func (b *Book) failedChecks(r grade.Report) (checks []grade.Check) {
 
 // withholdKey removes the answers and explanations from the reports on a graded quiz that
 // has not closed for everybody.
-func (b *Book) withholdKey(reports []grade.Report) []grade.Report {
-	i := slices.IndexFunc(b.rules.Exercises, func(e grading.Exercise) bool { return e.Name == quiz.Graded.Name })
+func (b *Book) withholdKey(reports []verdict.Report) []verdict.Report {
+	i := slices.IndexFunc(b.rules.Exercises, func(e rules.Exercise) bool { return e.Name == quiz.Graded.Name })
 	for j := range reports {
 		r := &reports[j]
 		if r.Exercise != quiz.Graded.Name || r.Quiz == nil {
@@ -154,7 +154,7 @@ func (b *Book) withholdKey(reports []grade.Report) []grade.Report {
 		case e.UnknownExtensions != "":
 			b.warn("the key of 00b is withheld, because the quiz may still be open for somebody: %s", e.UnknownExtensions)
 		default:
-			b.note("the key of 00b is withheld until the quiz has closed for everybody: grade again after %s", grading.Minute(closes))
+			b.note("the key of 00b is withheld until the quiz has closed for everybody: grade again after %s", rules.Minute(closes))
 		}
 		r.Quiz, r.Checks = nil, slices.Clone(r.Checks)
 		for k := range r.Checks {

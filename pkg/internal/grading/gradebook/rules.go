@@ -112,23 +112,23 @@ func (b *Book) idsOrAbsent(n name) []string {
 }
 
 // stateRules returns what the course file, the flags and the worksheets have decided.
-func (b *Book) stateRules() grading.Rules {
-	rules := grading.Rules{PercentPerDay: b.Class.Late.Percent, Resits: map[string]time.Time{}, Now: b.Now}
+func (b *Book) stateRules() rules.Rules {
+	policy := rules.Rules{PercentPerDay: b.Class.Late.Percent, Resits: map[string]time.Time{}, Now: b.Now}
 	for _, e := range b.Class.Exercises {
-		rules.Exercises = append(rules.Exercises, grading.Exercise{Name: e.Name, Points: float64(e.Max()), Deadline: b.Class.Late.Deadline(e.Name), Closes: b.closes(e.Name),
+		policy.Exercises = append(policy.Exercises, rules.Exercise{Name: e.Name, Points: float64(e.Max()), Deadline: b.Class.Late.Deadline(e.Name), Closes: b.closes(e.Name),
 			Assigned: b.WholeClass && slices.Contains(b.kept, e.Name), Individual: e.Name == quiz.Graded.Name, UnknownExtensions: b.unknownExtensions(e.Name),
 			Uncollected: b.isUncollected(e.Name), Written: float64(b.Course.Listed(e.Name).Written)})
-		b.addWorksheet(&rules, e.Name)
+		b.addWorksheet(&policy, e.Name)
 	}
 	for _, t := range b.teams {
-		stated := grading.Team{Name: t.Name.Text, Exercises: t.Exercises}
+		stated := rules.Team{Name: t.Name.Text, Exercises: t.Exercises}
 		for _, m := range t.members {
 			if b.Class.List == nil {
 				b.people.add(person{Student: b.canonical(m.here)})
 			}
 			stated.Members = append(stated.Members, b.idsOrAbsent(m)[0])
 		}
-		rules.Teams = append(rules.Teams, stated)
+		policy.Teams = append(policy.Teams, stated)
 	}
 	for _, x := range b.extensions {
 		students := []string{""}
@@ -136,22 +136,22 @@ func (b *Book) stateRules() grading.Rules {
 			students = b.idsOrAbsent(x.who)
 		}
 		for _, id := range students {
-			rules.Extensions = append(rules.Extensions, grading.Extension{Student: id, Team: x.team, Exercises: x.Exercises, Until: x.Until, Days: x.Days})
+			policy.Extensions = append(policy.Extensions, rules.Extension{Student: id, Team: x.team, Exercises: x.Exercises, Until: x.Until, Days: x.Days})
 		}
 	}
 	for _, x := range b.resits {
 		for _, id := range b.idsOrAbsent(x.who) {
-			if x.until.After(rules.Resits[id]) {
-				rules.Resits[id] = x.until
+			if x.until.After(policy.Resits[id]) {
+				policy.Resits[id] = x.until
 			}
 		}
 	}
 	for _, id := range b.people.ids {
 		if b.people.byID[id].listed || b.Class.List == nil {
-			rules.Students = append(rules.Students, id)
+			policy.Students = append(policy.Students, id)
 		}
 	}
-	return rules
+	return policy
 }
 
 func (b *Book) closes(exercise string) time.Time { return b.Course.Listed(exercise).Closes }
@@ -180,24 +180,24 @@ func (b *Book) unknownExtensions(exercise string) string {
 }
 
 // addWorksheet states the groups and the due dates in an exercise's worksheet.
-func (b *Book) addWorksheet(rules *grading.Rules, exercise string) {
+func (b *Book) addWorksheet(policy *rules.Rules, exercise string) {
 	sheet, scope, groups := b.sheetOf(exercise), []string{exercise}, map[string]int{}
 	postponed := 0
 	for _, e := range sheet.Worksheet() {
 		id := b.participant(e, sheet).ID
 		if !e.Student.Due.IsZero() {
-			rules.Extensions = append(rules.Extensions, grading.Extension{Student: id, Exercises: scope, Until: e.Student.Due, Platform: true})
+			policy.Extensions = append(policy.Extensions, rules.Extension{Student: id, Exercises: scope, Until: e.Student.Due, Platform: true})
 		}
-		if class.DaysLate(b.Class.Late.Deadline(exercise), e.Student.Due) > 0 {
+		if roster.DaysLate(b.Class.Late.Deadline(exercise), e.Student.Due) > 0 {
 			postponed++
 		}
 		if e.Group == "" {
 			continue
 		}
 		if _, known := groups[e.Group]; !known {
-			groups[e.Group], rules.Teams = len(rules.Teams), append(rules.Teams, grading.Team{Name: e.Group, Exercises: scope})
+			groups[e.Group], policy.Teams = len(policy.Teams), append(policy.Teams, rules.Team{Name: e.Group, Exercises: scope})
 		}
-		t := &rules.Teams[groups[e.Group]]
+		t := &policy.Teams[groups[e.Group]]
 		t.Members = append(t.Members, id)
 	}
 	if n := len(sheet.Worksheet()); 2*postponed > n && slices.Contains(b.kept, exercise) {

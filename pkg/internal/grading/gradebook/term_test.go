@@ -15,7 +15,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
 	"github.com/faultline-go/faultline/pkg/internal/grading/coursefile"
-	"github.com/faultline-go/faultline/pkg/internal/grading/people"
 	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
@@ -35,11 +34,11 @@ type term struct {
 	list    string // the text of the class list
 	upload  string // the path of the worksheet that serves as the class list instead
 	asked   []string
-	marks   []grading.Mark
+	marks   []rules.Mark
 	now     time.Time
 	times   []Time
-	history people.History
-	reports []grade.Report
+	history roster.Changes
+	reports []verdict.Report
 	book    *Book
 }
 
@@ -65,11 +64,11 @@ const untouched = -1
 
 // put hands in a notebook that earns a score.
 func (t *term) put(name string, score int) {
-	t.write("in/"+name+".ipynb", madeUp(verdict{Score: score}))
+	t.write("in/"+name+".ipynb", madeUp(fakeVerdict{Score: score}))
 }
 
-// verdict is what a made-up notebook earns. A graded quiz also has an author.
-type verdict struct {
+// fakeVerdict is what a made-up notebook earns. A graded quiz also has an author.
+type fakeVerdict struct {
 	Score  int
 	Author *quiz.Student
 	Day    int // makes the versions of a file differ
@@ -78,7 +77,7 @@ type verdict struct {
 // theKey is the explanation of every made-up quiz.
 const theKey = "The right answer is Paris."
 
-func madeUp(v verdict) string {
+func madeUp(v fakeVerdict) string {
 	text, _ := json.Marshal(v)
 	return fmt.Sprintf(`{"nbformat": 4, "nbformat_minor": 4, "metadata": {}, "cells": [{"cell_type": "markdown", "metadata": {}, "source": %q}]}`, text)
 }
@@ -102,18 +101,18 @@ func (t *term) options() Options {
 	t.write("course.yaml", t.course)
 	plan, err := coursefile.Read(filepath.Join(t.dir, "course.yaml"), exercises)
 	t.must(err)
-	read := func(path string) *class.List {
+	read := func(path string) *roster.List {
 		data, err := os.ReadFile(path)
 		if err != nil {
 			return nil
 		}
-		list, err := class.ReadList(data)
+		list, err := roster.ReadList(data)
 		t.must(err)
 		return list
 	}
-	o := Options{Course: plan, Roster: read(plan.Roster.Text), Worksheets: map[string]*class.List{}, Asked: t.asked, WholeClass: true, Table: true, Now: t.now, Times: t.times}
-	o.Class = grade.Class{Exercises: exercises, List: o.Roster}
-	o.Class.Late, _ = class.ParseLate(nil, 0, nil)
+	o := Options{Course: plan, Roster: read(plan.Roster.Text), Worksheets: map[string]*roster.List{}, Asked: t.asked, WholeClass: true, Table: true, Now: t.now, Times: t.times}
+	o.Class = verdict.Class{Exercises: exercises, List: o.Roster}
+	o.Class.Late, _ = roster.ParseLate(nil, 0, nil)
 	o.Class.Late.Percent, o.Class.Late.FileTimes = plan.Percent, plan.FileTimes
 	for _, e := range plan.Exercises {
 		o.Class.Late.Deadlines[e.Name], o.Worksheets[e.Name] = e.Deadline, read(e.Worksheet.Text)
@@ -144,15 +143,15 @@ func (t *term) run() (table [][]string, said string, err error) {
 	}
 	submissions, err := b.Class.Collect(t.Context(), []string{filepath.Join(t.dir, "in")})
 	t.must(err)
-	reports, err := (&grade.Grader{Exercises: exercises}).Grade(t.Context(), b.Revisions(t.Context(), submissions))
+	reports, err := (&verdict.Grader{Exercises: exercises}).Grade(t.Context(), b.Revisions(t.Context(), submissions))
 	t.must(err)
 	for i := range reports {
 		if n, err := reports[i].From.Read(); err == nil {
-			var v verdict
+			var v fakeVerdict
 			t.must(json.Unmarshal([]byte(n.Cells[0].Source), &v))
 			r := &reports[i]
 			r.Error, r.Score, r.Untouched = "", max(v.Score, 0), v.Score == untouched
-			r.Checks = []grade.Check{{Name: "one", Points: r.Score, Passed: r.Score > 0}, {Name: "two", Points: 100 - r.Score, Passed: r.Score == 100}}
+			r.Checks = []verdict.Check{{Name: "one", Points: r.Score, Passed: r.Score > 0}, {Name: "two", Points: 100 - r.Score, Passed: r.Score == 100}}
 			if v.Author != nil {
 				r.Quiz = &quiz.Result{Student: v.Author, Answers: []quiz.Answer{{Question: quiz.Question{Explanation: theKey, Options: []string{"Paris"}}, Number: 1}}}
 				r.Checks[1].Hint = theKey
@@ -168,7 +167,7 @@ func (t *term) run() (table [][]string, said string, err error) {
 	t.reports, t.book = b.Reports(t.marks), b
 	var out, summary bytes.Buffer
 	t.must(b.Class.WriteTable(&out, t.reports))
-	t.must(grade.WriteSummary(&summary, t.reports))
+	t.must(verdict.WriteSummary(&summary, t.reports))
 	table, err = csv.NewReader(&out).ReadAll()
 	b.WarnOfDoubts(nil)
 	said = b.Notices.String() + b.Uncollected(nil).String()

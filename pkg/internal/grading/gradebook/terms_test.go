@@ -16,8 +16,8 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
-	"github.com/faultline-go/faultline/pkg/internal/grading/people"
 	"github.com/faultline-go/faultline/pkg/internal/grading/report"
+	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
@@ -151,7 +151,7 @@ func (t *term) writeCourse(s story) {
 
 // handIn writes a file, in Moodle into the download with that name, and returns its path.
 func (t *term) handIn(platform, download string, h handIn) string {
-	v, file, week := verdict{Score: h.score, Day: h.day}, fullName(h.exercise)+".ipynb", slices.Index(assigned, h.exercise)+1
+	v, file, week := fakeVerdict{Score: h.score, Day: h.day}, fullName(h.exercise)+".ipynb", slices.Index(assigned, h.exercise)+1
 	if h.exercise == theQuiz {
 		v.Author = &quiz.Student{ID: idOf(h.who), Name: nameOf(h.who), Resit: h.resit}
 	}
@@ -240,11 +240,11 @@ func (t *term) compare(s story) {
 		}
 	}
 	var rows, data bytes.Buffer
-	t.must(grade.WriteCSV(&rows, t.reports))
-	t.must(grade.WriteJSON(&data, t.reports))
+	t.must(verdict.WriteCSV(&rows, t.reports))
+	t.must(verdict.WriteJSON(&data, t.reports))
 	lines, err := csv.NewReader(&rows).ReadAll()
 	t.must(err)
-	pages, err := feedback.Class{Exercises: exercises, Reports: t.reports}.Pages()
+	pages, err := report.Class{Exercises: exercises, Reports: t.reports}.Pages()
 	t.must(err)
 	_, unsettled, _ := strings.Cut(said, "unknown, and so is any sum")
 	unsettled, untouchedList, _ := strings.Cut(unsettled, "seems untouched")
@@ -253,7 +253,7 @@ func (t *term) compare(s story) {
 	}
 	for _, who := range students {
 		same("the total", who, "all", cell(table, who, "Final Points"), written(s.total(who, assigned...)))
-		page := string(pages[slices.IndexFunc(pages, func(f feedback.File) bool { return strings.Contains(f.Path, strings.Fields(nameOf(who))[0]) })].Data)
+		page := string(pages[slices.IndexFunc(pages, func(f report.File) bool { return strings.Contains(f.Path, strings.Fields(nameOf(who))[0]) })].Data)
 		for _, e := range assigned {
 			want, listed := s.grade(who, e), fmt.Sprintf("%s (%s): ", nameOf(who), fullName(e))
 			same("the cell", who, e, cell(table, who, e), written(want))
@@ -266,10 +266,10 @@ func (t *term) compare(s story) {
 			}
 		}
 	}
-	hasKey := strings.Contains(data.String(), theKey) || slices.ContainsFunc(pages, func(f feedback.File) bool {
-		return strings.HasPrefix(f.Path, feedback.Students) && bytes.Contains(f.Data, []byte(theKey))
+	hasKey := strings.Contains(data.String(), theKey) || slices.ContainsFunc(pages, func(f report.File) bool {
+		return strings.HasPrefix(f.Path, report.Students) && bytes.Contains(f.Data, []byte(theKey))
 	})
-	readable := slices.ContainsFunc(t.reports, func(r grade.Report) bool { return r.Exercise == fullName(theQuiz) && r.Error == "" })
+	readable := slices.ContainsFunc(t.reports, func(r verdict.Report) bool { return r.Exercise == fullName(theQuiz) && r.Error == "" })
 	same("the key", "anybody", theQuiz, fmt.Sprint(hasKey), fmt.Sprint(readable && s.showsKey(students)))
 	if !json.Valid(data.Bytes()) {
 		t.Error("the JSON is invalid")
@@ -286,12 +286,12 @@ func (t *term) compareAfterChanges(s story, same func(output, who, exercise, got
 	leaver, renamed := students[len(s.handedIn)%len(students)], students[(len(s.handedIn)+1)%len(students)]
 	before, err := os.ReadFile(filepath.Join(t.dir, "roster.csv"))
 	t.must(err)
-	t.history = people.History{}.Until(t.options().Roster.Identities())
+	t.history = roster.Changes{}.Until(t.options().Roster.Identities())
 	t.write("roster.csv", strings.NewReplacer(nameOf(leaver), nameOf("joiner"), ","+leaver, ",joiner", idOf(leaver), "200",
 		nameOf(renamed), nameOf("other"), ","+renamed, ",other").Replace(string(before)))
 	table, _, err := t.run()
 	t.must(err)
-	if slices.ContainsFunc(t.reports, func(r grade.Report) bool { return r.Student == idOf(leaver) }) {
+	if slices.ContainsFunc(t.reports, func(r verdict.Report) bool { return r.Student == idOf(leaver) }) {
 		t.Errorf("%s has left, but has a report", leaver)
 	}
 	for _, e := range assigned {
@@ -335,7 +335,7 @@ func (t *term) mark(s story, id func(who string) string) {
 		if m.who != "red" {
 			m.who = id(m.who)
 		}
-		t.marks = append(t.marks, grading.Mark{Name: m.who, Exercise: fullName(m.exercise), Points: float64(m.points), Relative: m.relative})
+		t.marks = append(t.marks, rules.Mark{Name: m.who, Exercise: fullName(m.exercise), Points: float64(m.points), Relative: m.relative})
 	}
 }
 

@@ -96,7 +96,7 @@ func (w work) isDatable() bool {
 
 // needsTime reports whether a time from the instructor could change what some work earns.
 func (b *Book) needsTime(w work) bool {
-	settled := w.When.Evidence == grading.Exact || w.When.Evidence == grading.MarkedPunctual && !w.OtherAssignment
+	settled := w.When.Evidence == rules.Exact || w.When.Evidence == rules.MarkedPunctual && !w.OtherAssignment
 	return !settled && b.dated(w.Exercise) && w.Problem == "" && !w.report.Untouched
 }
 
@@ -186,11 +186,11 @@ func (b *Book) warnOfLostFiles() {
 				return true
 			}
 			students := course.Owners(w.Attempt, w.Exercise)
-			return w.content() == line.Content || w.When.Evidence == grading.Exact && len(students) > 0 && course.Term(students[0], w.Exercise).Penalty(w.When.At) == 0
+			return w.content() == line.Content || w.When.Evidence == rules.Exact && len(students) > 0 && course.Term(students[0], w.Exercise).Penalty(w.When.At) == 0
 		}
 		if !line.At.IsZero() && !b.isIrrelevant(owners[i]) && slices.Contains(b.kept, line.Exercise) && !slices.ContainsFunc(files[owners[i]], standsFor) {
 			b.warn("times.csv lists a file that %s handed in for %s on %s (%s), but it was not found and does not count: put it back, or remove the line",
-				cmp.Or(b.people.byID[owners[i]].String(), line.Student), number(line.Exercise), grading.Minute(line.At), cmp.Or(line.File, line.Content))
+				cmp.Or(b.people.byID[owners[i]].String(), line.Student), number(line.Exercise), rules.Minute(line.At), cmp.Or(line.File, line.Content))
 		}
 	}
 }
@@ -228,7 +228,7 @@ func (b *Book) doubtUnclearTimes() {
 		earliest, latest, problem := time.Time{}, b.Now, "is no time"
 		if readings := table.Times(line.Unclear); readings != nil {
 			earliest, latest = readings[0], readings[len(readings)-1]
-			problem = fmt.Sprintf("may mean %s or %s", grading.Minute(earliest), grading.Minute(latest))
+			problem = fmt.Sprintf("may mean %s or %s", rules.Minute(earliest), rules.Minute(latest))
 		}
 		if w.recorded && w.When.At.Before(earliest) { // the earliest of a file's lines counts
 			continue
@@ -240,7 +240,7 @@ func (b *Book) doubtUnclearTimes() {
 
 // warnOfContradictedTimes reports the files that would lose points at a worksheet's later time.
 // The record is wrong if it was made with an outdated worksheet.
-func (b *Book) warnOfContradictedTimes(course grading.Course, open []work) {
+func (b *Book) warnOfContradictedTimes(course rules.Course, open []work) {
 	for _, w := range open {
 		if w.changed.IsZero() || w.report.Untouched || b.isIrrelevant(w.owner) {
 			continue

@@ -12,7 +12,7 @@ import (
 )
 
 // sheetOf returns Moodle's grading worksheet for an exercise, or nil.
-func (b *Book) sheetOf(exercise string) *class.List {
+func (b *Book) sheetOf(exercise string) *roster.List {
 	if b.Class.List.Worksheet() != nil && (exercise == "" || slices.Contains(b.assignment, exercise)) {
 		return b.Class.List
 	}
@@ -21,7 +21,7 @@ func (b *Book) sheetOf(exercise string) *class.List {
 
 // readWorksheet returns the worksheet's rows for a submission: one, all of a group, or none.
 // The worksheet has no time for a folder from another assignment.
-func (b *Book) readWorksheet(w *work) []class.Entry {
+func (b *Book) readWorksheet(w *work) []roster.Entry {
 	s := w.report.From
 	if w.sheet = b.sheetOf(w.report.Exercise); w.sheet == nil {
 		return nil
@@ -40,7 +40,7 @@ func (b *Book) readWorksheet(w *work) []class.Entry {
 	case entries[0].Group == "":
 		w.OtherAssignment = false
 	case w.OtherAssignment: // a group has the same folder in every assignment
-		return []class.Entry{{Group: entries[0].Group}}
+		return []roster.Entry{{Group: entries[0].Group}}
 	}
 	for _, e := range entries {
 		if e.Draft {
@@ -54,7 +54,7 @@ func (b *Book) readWorksheet(w *work) []class.Entry {
 }
 
 // sheetWith returns the worksheet that has a student's own folder, and that student's row, or nil.
-func (b *Book) sheetWith(folder string) (*class.List, []class.Entry) {
+func (b *Book) sheetWith(folder string) (*roster.List, []roster.Entry) {
 	for _, a := range b.assignments {
 		if rows := a.list.Submitters(folder); len(rows) == 1 && rows[0].Group == "" {
 			return a.list, rows
@@ -68,7 +68,7 @@ func (b *Book) sheetWith(folder string) (*class.List, []class.Entry) {
 func (b *Book) doubtSharedTimes() {
 	files := map[[2]string][]*work{} // by student and team
 	for i := range b.work {
-		if w := &b.work[i]; w.sheet != nil && (w.report.Clock == byList || w.recorded && w.rows != nil) && w.When.Evidence == grading.Exact && !w.Empty {
+		if w := &b.work[i]; w.sheet != nil && (w.report.Clock == byList || w.recorded && w.rows != nil) && w.When.Evidence == rules.Exact && !w.Empty {
 			key := [2]string{w.Student, w.Team}
 			files[key] = append(files[key], w)
 		}
@@ -81,9 +81,9 @@ func (b *Book) doubtSharedTimes() {
 			if i := slices.IndexFunc(together, func(other *work) bool {
 				return other.When.At.Equal(w.When.At) && b.isDueLater(*other, *w) && sameAssignment(other.sheet, w.sheet)
 			}); i >= 0 {
-				w.When.Evidence = grading.Between
+				w.When.Evidence = rules.Between
 				w.When.Doubt = fmt.Sprintf("its time is not known, because Moodle records only the last change of a submission (%s), and this one also has %s, which was due later; look up the time in Moodle's logs or in an earlier worksheet, and %s",
-					grading.Minute(w.When.At), path.Base(together[i].Name), b.howToDate("give points by hand"))
+					rules.Minute(w.When.At), path.Base(together[i].Name), b.howToDate("give points by hand"))
 			}
 		}
 	}
@@ -103,7 +103,7 @@ func (b *Book) isDueLater(added, first work) bool {
 }
 
 // participant returns the person in a row of a worksheet.
-func (b *Book) participant(e class.Entry, sheet *class.List) person {
+func (b *Book) participant(e roster.Entry, sheet *roster.List) person {
 	who, ok := b.onList(e.Student, sheet)
 	if !ok {
 		who = e.Student
@@ -119,20 +119,20 @@ func (b *Book) participant(e class.Entry, sheet *class.List) person {
 	return p
 }
 
-func (b *Book) entriesOf(s grade.Submission, sheet *class.List) []class.Entry {
+func (b *Book) entriesOf(s verdict.Submission, sheet *roster.List) []roster.Entry {
 	entries := sheet.Submitters(s.Origin.Student)
 	if entries == nil && s.Origin.System != moodle { // a folder that was renamed, or work that came by e-mail
 		entries = b.entryOf(s.Who, sheet)
 	}
 	if len(entries) == 1 && entries[0].Group != "" {
 		group := entries[0].Group
-		return slices.DeleteFunc(slices.Clone(sheet.Worksheet()), func(e class.Entry) bool { return e.Group != group })
+		return slices.DeleteFunc(slices.Clone(sheet.Worksheet()), func(e roster.Entry) bool { return e.Group != group })
 	}
 	return entries
 }
 
 // entryOf returns the worksheet's row for a student of this run's list, if it has one.
-func (b *Book) entryOf(who class.Student, sheet *class.List) []class.Entry {
+func (b *Book) entryOf(who roster.Student, sheet *roster.List) []roster.Entry {
 	if sheet == nil || who.ID == "" {
 		return nil
 	}
@@ -140,7 +140,7 @@ func (b *Book) entryOf(who class.Student, sheet *class.List) []class.Entry {
 	if b.Class.List != nil {
 		same, ok = sheet.Same(who, b.Class.List)
 	}
-	i := slices.IndexFunc(sheet.Worksheet(), func(e class.Entry) bool { return ok && e.Student.ID == same.ID })
+	i := slices.IndexFunc(sheet.Worksheet(), func(e roster.Entry) bool { return ok && e.Student.ID == same.ID })
 	if i < 0 {
 		return nil
 	}
@@ -148,7 +148,7 @@ func (b *Book) entryOf(who class.Student, sheet *class.List) []class.Entry {
 }
 
 // FolderOf returns Moodle's name for a student's files, or "" if it is unknown.
-func (b *Book) FolderOf(who class.Student, sheet *class.List) string {
+func (b *Book) FolderOf(who roster.Student, sheet *roster.List) string {
 	if entries := b.entryOf(who, sheet); entries != nil {
 		return entries[0].Folder
 	}
@@ -156,13 +156,13 @@ func (b *Book) FolderOf(who class.Student, sheet *class.List) string {
 }
 
 // isInAssignment reports whether a file lies in a student's folder of an exercise's Moodle assignment.
-func (b *Book) isInAssignment(r grade.Report, exercise string) bool {
+func (b *Book) isInAssignment(r verdict.Report, exercise string) bool {
 	sheet := b.sheetOf(exercise)
 	return sheet != nil && r.From.Origin.System == moodle && sheet.Submitters(r.From.Origin.Student) != nil
 }
 
 // withAssignments takes each file that names no exercise for those of its Moodle assignment.
-func (b *Book) withAssignments(reports []grade.Report) (all []grade.Report) {
+func (b *Book) withAssignments(reports []verdict.Report) (all []verdict.Report) {
 	for _, r := range reports {
 		before := len(all)
 		for _, exercise := range b.kept {
@@ -186,7 +186,7 @@ func (b *Book) addUndownloaded() {
 		return
 	}
 	type folder struct {
-		sheet *class.List
+		sheet *roster.List
 		owner string
 	}
 	found, other := map[folder]bool{}, map[folder]string{} // other is a file for another assignment
@@ -211,7 +211,7 @@ func (b *Book) addUndownloaded() {
 			if name := other[folder{sheet, who.ID}]; name != "" {
 				problem = fmt.Sprintf("%s is for another exercise; ask the student for %s.ipynb, or give points by hand", name, exercise)
 			}
-			w := b.undownloaded(exercise, e.Student.HandedIn, fmt.Sprintf("it lists a submission on %s, but %s", grading.Minute(e.Student.HandedIn), problem))
+			w := b.undownloaded(exercise, e.Student.HandedIn, fmt.Sprintf("it lists a submission on %s, but %s", rules.Minute(e.Student.HandedIn), problem))
 			w.Student = who.ID
 			b.work = append(b.work, w)
 		}
@@ -221,7 +221,7 @@ func (b *Book) addUndownloaded() {
 // undownloaded returns an attempt, without its owner, of which only a worksheet tells.
 func (b *Book) undownloaded(exercise string, at time.Time, problem string) work {
 	return work{
-		Attempt: grading.Attempt{Name: "the worksheet", Exercise: exercise, Problem: problem, When: grading.When{Evidence: grading.Exact, At: at, Source: "according to the " + byList}},
-		report:  grade.Report{Exercise: exercise, MaxScore: b.most(exercise), HandedIn: at, Clock: byList, Error: "the download has no file"},
+		Attempt: rules.Attempt{Name: "the worksheet", Exercise: exercise, Problem: problem, When: rules.When{Evidence: rules.Exact, At: at, Source: "according to the " + byList}},
+		report:  verdict.Report{Exercise: exercise, MaxScore: b.most(exercise), HandedIn: at, Clock: byList, Error: "the download has no file"},
 	}
 }

@@ -13,12 +13,12 @@ import (
 
 // addWrittenShares adds the points for written answers to the maximum of their exercises, and
 // returns the verdicts with that maximum. Until then, an exercise has only the points of its checks.
-func (b *Book) addWrittenShares(verdicts []grade.Report) []grade.Report {
+func (b *Book) addWrittenShares(verdicts []verdict.Report) []verdict.Report {
 	b.Class.Exercises = slices.Clone(b.Class.Exercises)
 	for i, e := range b.Class.Exercises {
 		if share := b.Course.Listed(e.Name).Written; share > 0 {
 			whole := *e
-			whole.Checks = append(slices.Clip(e.Checks), exercise.Check{Name: grading.WrittenCheck, Points: share})
+			whole.Checks = append(slices.Clip(e.Checks), exercise.Check{Name: rules.WrittenCheck, Points: share})
 			b.Class.Exercises[i] = &whole
 		}
 	}
@@ -49,7 +49,7 @@ func (b *Book) readAnswer(w *work) {
 // WrittenShare reports whether a name is that of a line which marks a written answer. It returns
 // the exercise, and the points that the course file gives to such an answer, which may be 0.
 func (b *Book) WrittenShare(name string) (exerciseName string, share int, ok bool) {
-	line, ok := grading.WrittenFor(name)
+	line, ok := rules.WrittenFor(name)
 	e, err := exercise.Find(b.Class.Exercises, line.Number)
 	if !ok || err != nil {
 		return "", 0, false
@@ -61,17 +61,17 @@ func (b *Book) WrittenShare(name string) (exerciseName string, share int, ok boo
 type WrittenAnswer struct {
 	// Owner is the student's ID or the team's name. Who is zero for a team.
 	Owner string
-	Who   class.Student
+	Who   roster.Student
 	// File is the first in which it was found, and Text is empty if that has no answer.
 	File, Text string
 	// Line is the name under which a line by hand marks it.
-	Line grading.WrittenLine
+	Line rules.WrittenLine
 	// NeedsMark reports that a grade is unknown without its mark.
 	NeedsMark bool
 }
 
 // WrittenAnswers returns the different answers in an exercise in which they have a share of the points.
-func (b *Book) WrittenAnswers(exerciseName string, marks []grading.Mark) (answers []WrittenAnswer) {
+func (b *Book) WrittenAnswers(exerciseName string, marks []rules.Mark) (answers []WrittenAnswer) {
 	index := map[[2]string]int{}
 	for _, g := range b.grades(marks) {
 		if g.Exercise != exerciseName || b.HasLeft(g.Student) {
@@ -85,7 +85,7 @@ func (b *Book) WrittenAnswers(exerciseName string, marks []grading.Mark) (answer
 			if w.Empty || w.Problem != "" {
 				continue
 			}
-			answer := WrittenAnswer{Owner: cmp.Or(g.Team, g.Student), File: w.Name, Text: w.answer, Line: grading.WrittenOf(g.Exercise, w.AnswerTag)}
+			answer := WrittenAnswer{Owner: cmp.Or(g.Team, g.Student), File: w.Name, Text: w.answer, Line: rules.WrittenOf(g.Exercise, w.AnswerTag)}
 			answer.Line.OutOf = b.Course.Listed(g.Exercise).Written
 			if g.Team == "" {
 				answer.Who = b.people.byID[g.Student].Student

@@ -102,7 +102,7 @@ func TestNoCorrectionLowersTheSolutionSilently(t *testing.T) {
 	flaws := slices.Concat(structuralFlaws, numberFlaws(t))
 	random := rand.New(rand.NewPCG(sample.Seed(t), 0))
 	var drawn []flaw
-	var submissions []grade.Submission
+	var submissions []verdict.Submission
 	for _, first := range sample.Of(t, slices.Concat(flaws, flaws, flaws)) {
 		f := drawFlaws(t, random, flaws, first)
 		n := solvedWithoutMarkers(t, sum, f.edits...)
@@ -113,9 +113,9 @@ func TestNoCorrectionLowersTheSolutionSilently(t *testing.T) {
 		path := filepath.Join(t.TempDir(), "answer.ipynb")
 		save(t, n, path)
 		drawn = append(drawn, f)
-		submissions = append(submissions, grade.Submission{Path: path, Student: "Ann", Name: fmt.Sprintf("%q without %s", f.edits, lacking)})
+		submissions = append(submissions, verdict.Submission{Path: path, Student: "Ann", Name: fmt.Sprintf("%q without %s", f.edits, lacking)})
 	}
-	grader, err := grade.Open(t.Context(), root, class.With(nil))
+	grader, err := verdict.Open(t.Context(), root, class.With(nil))
 	must(t, err)
 	reports, err := grader.Grade(t.Context(), submissions)
 	must(t, err)

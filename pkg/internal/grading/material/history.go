@@ -86,8 +86,8 @@ func (m Material) RecordCorrections(dir string) error {
 
 // Regraded returns a note for each exercise in which a correction counts like a changed check. It
 // names the students whose work fails a check, and has the code from before the correction.
-func (m Material) Regraded(reports []grade.Report) (notes grading.Notices) {
-	best := grade.Best(reports)
+func (m Material) Regraded(reports []verdict.Report) (notes rules.Notices) {
+	best := verdict.Best(reports)
 	for _, own := range m.Own {
 		var names, students []string
 		for _, r := range best {
@@ -112,4 +112,4 @@ func (m Material) Regraded(reports []grade.Report) (notes grading.Notices) {
 	return notes
 }
 
-func isFailed(c grade.Check) bool { return !c.Passed }
+func isFailed(c verdict.Check) bool { return !c.Passed }

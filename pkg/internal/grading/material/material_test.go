@@ -214,9 +214,9 @@ func TestACardBlamesNoPlaceholderOfALaterStep(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "answer.ipynb")
 	const stub = `panic("not implemented")`
 	save(t, edit(t, class.Own[0].definition.Blank, stub, "env.Output(Total{m.N})", stub, ""), path)
-	grader, err := grade.Open(t.Context(), root, class.With(nil))
+	grader, err := verdict.Open(t.Context(), root, class.With(nil))
 	must(t, err)
-	reports, err := grader.Grade(t.Context(), []grade.Submission{{Path: path}})
+	reports, err := grader.Grade(t.Context(), []verdict.Submission{{Path: path}})
 	must(t, err)
 	for i, c := range reports[0].Checks {
 		if c.Passed || strings.Contains(c.Message, "load") != (i == 1) {
@@ -245,10 +245,10 @@ func TestWrongAnswersEarnTheirShare(t *testing.T) {
 		must(t, class.Own[0].Problem)
 		path := filepath.Join(t.TempDir(), "answer.ipynb")
 		save(t, edit(t, class.Own[0].definition.Solved, c.edits...), path)
-		grader, err := grade.Open(t.Context(), root, class.With(nil))
+		grader, err := verdict.Open(t.Context(), root, class.With(nil))
 		must(t, err)
 		grader.Draw, grader.Debug = true, true
-		reports, err := grader.Grade(t.Context(), []grade.Submission{{Path: path}})
+		reports, err := grader.Grade(t.Context(), []verdict.Submission{{Path: path}})
 		must(t, err)
 		if r := reports[0]; r.Score != c.score || r.Error+r.Note != "" {
 			t.Errorf("%q earns %d points, want %d: %s%s", c.edits, r.Score, c.score, r.Error, r.Note)

@@ -140,14 +140,14 @@ func (o *Own) gate(ctx context.Context, root, secret string) error {
 		return err
 	}
 	defer os.RemoveAll(dir)
-	var both []grade.Submission
+	var both []verdict.Submission
 	for i, n := range []*notebook.Notebook{o.definition.Solved, o.definition.Blank} {
-		both = append(both, grade.Submission{Path: filepath.Join(dir, fmt.Sprint(i, ".ipynb")), Name: o.Path})
+		both = append(both, verdict.Submission{Path: filepath.Join(dir, fmt.Sprint(i, ".ipynb")), Name: o.Path})
 		if err := n.Write(both[i].Path); err != nil {
 			return err
 		}
 	}
-	grader, err := grade.Open(ctx, root, []*exercise.Exercise{o.Exercise})
+	grader, err := verdict.Open(ctx, root, []*exercise.Exercise{o.Exercise})
 	if err != nil {
 		return err
 	}
@@ -164,7 +164,7 @@ func (o *Own) gate(ctx context.Context, root, secret string) error {
 	return nil
 }
 
-func (o *Own) judgeReports(solved, blank grade.Report) error {
+func (o *Own) judgeReports(solved, blank verdict.Report) error {
 	switch {
 	case solved.Error != "":
 		return fmt.Errorf("%s: the solution cannot be graded. %s", o.Path, solved.Error)

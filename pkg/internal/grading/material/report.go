@@ -9,7 +9,7 @@ import (
 
 // Notices returns the problems, and what may give a solution away. It also names each exercise that
 // is not among those that the course file lists.
-func (m Material) Notices(listed []string) (notices grading.Notices) {
+func (m Material) Notices(listed []string) (notices rules.Notices) {
 	for _, err := range m.Ignored {
 		notices.Decide("%v", err)
 	}

@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/course/handout"
-	"github.com/faultline-go/faultline/pkg/internal/course/manual"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
@@ -71,7 +70,7 @@ func (m Material) disclosures(name string, lesson *notebook.Notebook) (notes []s
 // deadLinks returns a note for each link to a notebook that is not known.
 func deadLinks(page string, n *notebook.Notebook, isKnown func(name string) bool) (notes []string) {
 	for _, c := range n.Cells {
-		for _, link := range manual.Links(page, []byte(c.Source)) {
+		for _, link := range handout.Links(page, []byte(c.Source)) {
 			if c.Type == notebook.Markdown && path.Ext(link.Path) == ".ipynb" && !isKnown(link.Path) {
 				notes = append(notes, fmt.Sprintf("%s links to %s, which is not in the course: correct the link, or students get plain text",
 					asInClass(page), asInClass(link.Path)))

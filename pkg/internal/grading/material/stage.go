@@ -12,7 +12,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/course/added"
-	"github.com/faultline-go/faultline/pkg/internal/course/leak"
+	"github.com/faultline-go/faultline/pkg/internal/course/handout"
 	"github.com/faultline-go/faultline/pkg/internal/course/update"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
@@ -67,17 +67,17 @@ func eachFile(dir string, visit func(name string) error) error {
 	})
 }
 
-func (m Material) solutions() (all leak.Solutions) {
+func (m Material) solutions() (all handout.Solutions) {
 	for _, own := range m.Own {
 		if d := own.definition; d != nil {
 			solutions, public := d.Secret()
-			all = append(all, leak.Of("the solution of "+own.Name, solutions, public)...)
+			all = append(all, handout.SolutionsOf("the solution of "+own.Name, solutions, public)...)
 		}
 	}
 	return all
 }
 
-func (m Material) readForStudents(path string, solutions leak.Solutions) ([]byte, error) {
+func (m Material) readForStudents(path string, solutions handout.Solutions) ([]byte, error) {
 	if err := m.refuseSubmitted(path); err != nil {
 		return nil, err
 	}

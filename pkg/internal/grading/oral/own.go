@@ -1,11 +1,11 @@
-// Package own writes questions on a student's own program, for a supervised session or an
+// Package oral writes questions on a student's own program, for a supervised session or an
 // oral check. The answers come from running the program in the sandbox.
 //
 // [Examiner.Ask] starts a helper process with limits of time and memory. The helper adds
 // package witness and switches for small changes to the submission (guest.go), records
 // events of the exercise's checks (record.go), keeps those that a page can describe completely
 // (situation.go), and chooses three independent questions (questions.go, search.go).
-package own
+package oral
 
 import (
 	"bytes"
@@ -73,7 +73,7 @@ func Open(ctx context.Context, root string, e *exercise.Exercise, handout []byte
 
 const lessonPath = "github.com/faultline-go/faultline/pkg/lesson"
 
-// Ask returns the questions on a student's code, as grade.Extract gives it, and the processor
+// Ask returns the questions on a student's code, as verdict.Extract gives it, and the processor
 // time that they took. What is wrong with the code is the Sheet's Problem, and no error.
 func (x *Examiner) Ask(ctx context.Context, student string, code []byte) (Sheet, time.Duration, error) {
 	r := x.request

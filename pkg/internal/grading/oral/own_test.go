@@ -1,4 +1,4 @@
-package own
+package oral
 
 import (
 	"bytes"
@@ -63,11 +63,11 @@ func TestTheExaminerEndsAHelperAtItsLimits(t *testing.T) {
 // codeIn returns the code of an exercise's notebook in a folder of the repository.
 func codeIn(t *testing.T, folder string, e *exercise.Exercise) []byte {
 	t.Helper()
-	n, err := grade.Submission{Path: filepath.Join(root, folder, e.Name+".ipynb")}.Read()
+	n, err := verdict.Submission{Path: filepath.Join(root, folder, e.Name+".ipynb")}.Read()
 	if err != nil {
 		t.Fatal(err)
 	}
-	source, err := grade.Extract(n, e)
+	source, err := verdict.Extract(n, e)
 	if err != nil {
 		t.Fatal(err)
 	}

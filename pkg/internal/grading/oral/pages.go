@@ -1,4 +1,4 @@
-package own
+package oral
 
 import (
 	_ "embed"
@@ -8,7 +8,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/course/quiz/exam"
+	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
 	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
 )
@@ -25,7 +25,7 @@ type Paper struct {
 //go:embed pages.html
 var pagesHTML string
 
-var pages = template.Must(exam.Layout().Funcs(template.FuncMap{
+var pages = template.Must(quiz.PrintLayout().Funcs(template.FuncMap{
 	"svg":    func(picture string) template.HTML { return template.HTML(picture) }, // package chart has escaped its texts
 	"lines":  func(text string) []string { return strings.Split(text, "\n") },
 	"pieces": pieces,
@@ -53,7 +53,7 @@ func WriteMarks(w io.Writer, papers []Paper) error {
 	rows := [][]string{{"student", "name", "exercise", "points", "bonus", "comment"}}
 	for _, p := range papers {
 		if len(p.Questions) > 0 {
-			rows = append(rows, []string{class.Plain(p.ID), class.Plain(p.Name), grading.OwnCodeOf(p.Exercise), "", "", ""})
+			rows = append(rows, []string{roster.Plain(p.ID), roster.Plain(p.Name), rules.OwnCodeOf(p.Exercise), "", "", ""})
 		}
 	}
 	return csv.NewWriter(w).WriteAll(rows)

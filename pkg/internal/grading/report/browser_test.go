@@ -1,6 +1,6 @@
 //go:build browser
 
-package feedback
+package report
 
 import (
 	"testing"

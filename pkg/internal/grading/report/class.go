@@ -1,4 +1,4 @@
-package feedback
+package report
 
 import (
 	"cmp"
@@ -56,7 +56,7 @@ type section struct {
 }
 
 // IsOwnCode reports whether the section has only marks on questions, and no submissions.
-func (s section) IsOwnCode() bool { return grading.IsOwnCode(s.Name) }
+func (s section) IsOwnCode() bool { return rules.IsOwnCode(s.Name) }
 
 // mistake is a hint, and who got it.
 type mistake struct {
@@ -125,7 +125,7 @@ func (c Class) page(students []student) ([]byte, error) {
 func sectionOf(e *exercise.Exercise, all []entry, handedOut []similar.Cell, published []similar.Work) section {
 	works := worksOf(all)
 	checked := *e
-	checked.Checks = slices.DeleteFunc(slices.Clone(e.Checks), func(c exercise.Check) bool { return c.Name == grading.WrittenCheck })
+	checked.Checks = slices.DeleteFunc(slices.Clone(e.Checks), func(c exercise.Check) bool { return c.Name == rules.WrittenCheck })
 	s := section{Exercise: &checked, Number: number(e), Passed: map[string]int{}, Similar: likenesses(all, works, handedOut),
 		IsQuiz: quiz.Is(e), IsOwn: e.Package == added.Package(e.Name), Compared: len(published), Copies: copiesOf(all, works, published, handedOut)}
 	s.ShortSolution = len(similar.Short(published, handedOut)) > 0
@@ -166,7 +166,7 @@ func (s *section) note(hint string, who student) {
 }
 
 // hint is that of the mistake, without what was said of this very submission.
-func hint(e *exercise.Exercise, c grade.Check) string {
+func hint(e *exercise.Exercise, c verdict.Check) string {
 	for _, m := range e.Mistakes {
 		if strings.HasSuffix(c.Hint, m.Hint) {
 			return m.Hint

@@ -1,4 +1,4 @@
-package feedback
+package report
 
 import (
 	"fmt"
@@ -10,7 +10,7 @@ import (
 
 // withoutCopies keeps only the best of a student's reports on identical files, which repeated
 // downloads produce.
-func withoutCopies(reports []grade.Report) (kept []grade.Report) {
+func withoutCopies(reports []verdict.Report) (kept []verdict.Report) {
 	attempts := map[[2]string][]int{}
 	for i, r := range reports {
 		if key := [2]string{r.Student, r.Exercise}; r.Exercise != "" {
@@ -28,7 +28,7 @@ func withoutCopies(reports []grade.Report) (kept []grade.Report) {
 			switch j, seen := best[content]; {
 			case !seen:
 				best[content] = i
-			case grade.Best([]grade.Report{reports[j], reports[i]})[0].Submission == reports[j].Submission && reports[i].Points() <= reports[j].Points():
+			case verdict.Best([]verdict.Report{reports[j], reports[i]})[0].Submission == reports[j].Submission && reports[i].Points() <= reports[j].Points():
 				isCopy[i] = true
 			default:
 				best[content], isCopy[j] = i, true
@@ -45,7 +45,7 @@ func withoutCopies(reports []grade.Report) (kept []grade.Report) {
 
 // contentOf returns a text that is the same for identical notebooks. Damaged files are
 // compared by their names and their damage.
-func contentOf(r grade.Report) string {
+func contentOf(r verdict.Report) string {
 	n, err := r.From.Read()
 	switch {
 	case err != nil && r.Error != "":

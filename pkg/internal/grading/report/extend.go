@@ -1,4 +1,4 @@
-package feedback
+package report
 
 import (
 	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
@@ -18,7 +18,7 @@ func (c Class) Extend(file []byte) ([]byte, error) {
 	}
 	marks := c.Marks.index()
 	var rows [][]string
-	for _, r := range grade.Best(c.Reports) {
+	for _, r := range verdict.Best(c.Reports) {
 		if r.Exercise == "" || len(marks.lines(r)) > 0 {
 			continue
 		}
@@ -29,7 +29,7 @@ func (c Class) Extend(file []byte) ([]byte, error) {
 		row := make([]string, len(t.Rows[t.Header]))
 		for column, text := range cells {
 			if t.has(column) {
-				row[t.columns[column]] = class.Plain(text)
+				row[t.columns[column]] = roster.Plain(text)
 			}
 		}
 		rows = append(rows, row)

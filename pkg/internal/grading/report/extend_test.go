@@ -1,4 +1,4 @@
-package feedback
+package report
 
 import (
 	"errors"
@@ -11,7 +11,7 @@ import (
 )
 
 func TestExtendOnlyAppends(t *testing.T) {
-	c := Class{Reports: []grade.Report{{Student: "anna", Exercise: "03a"}, {Student: "jörg", Exercise: "03a"}}, Marks: Marks{{Student: "anna", Exercise: "03a"}}}
+	c := Class{Reports: []verdict.Report{{Student: "anna", Exercise: "03a"}, {Student: "jörg", Exercise: "03a"}}, Marks: Marks{{Student: "anna", Exercise: "03a"}}}
 	wide := func(text string, mark unicode.BOMPolicy) string {
 		encoded, _ := unicode.UTF16(unicode.LittleEndian, mark).NewEncoder().String(text)
 		return encoded

@@ -1,9 +1,7 @@
-// Package feedback makes pages of the grades of a class: one for each student,
+// Package report makes pages of the grades of a class: one for each student,
 // to take home, and one about the class for its instructor. Each is a file that
 // needs no other one and no network. Start with [Class.Pages].
-//
-// This package is part of Faultline's tooling and is not meant to be imported.
-package feedback
+package report
 
 import (
 	"bytes"
@@ -24,7 +22,7 @@ import (
 // Class is what the pages are made of.
 type Class struct {
 	Exercises []*exercise.Exercise
-	Reports   []grade.Report // with the marks applied
+	Reports   []verdict.Report // with the marks applied
 	Marks     Marks
 	// HandedOut is the code that students got, by exercise.
 	HandedOut map[string][]similar.Cell
@@ -84,7 +82,7 @@ type student struct {
 
 // work is the report on an exercise: of several submissions, on the best.
 type work struct {
-	grade.Report
+	verdict.Report
 	Title   string // the exercise's
 	Comment string // by hand
 }
@@ -94,7 +92,7 @@ func (w work) Points() string {
 	if !w.Judged() {
 		return ""
 	}
-	return class.Number(w.Report.Points())
+	return roster.Number(w.Report.Points())
 }
 
 // Total returns the sum of the student's points, or "?" if a part is unknown.
@@ -109,7 +107,7 @@ func (s student) Total() string {
 			sum += w.Report.Points()
 		}
 	}
-	return class.Number(sum)
+	return roster.Number(sum)
 }
 
 // In is the student's work for an exercise, if there is any.
@@ -128,7 +126,7 @@ func (c Class) students(marks markIndex) []student {
 	for _, r := range c.Reports {
 		paths[r.Student] = append(paths[r.Student], r.Submission)
 	}
-	for _, r := range grade.Best(withoutCopies(c.Reports)) {
+	for _, r := range verdict.Best(withoutCopies(c.Reports)) {
 		i, known := at[r.Student]
 		if !known {
 			i = len(list)
@@ -138,7 +136,7 @@ func (c Class) students(marks markIndex) []student {
 		}
 		short := withoutFolders(paths[r.Student])
 		r.Error, r.Note = short.Replace(strings.TrimLeft(strings.TrimPrefix(r.Error, r.Submission), ": ")), short.Replace(r.Note)
-		r.Note = strings.Replace(r.Note, grading.ExactScore(float64(r.Score)+r.Fraction), "", 1) // a page shows the fraction
+		r.Note = strings.Replace(r.Note, rules.ExactScore(float64(r.Score)+r.Fraction), "", 1) // a page shows the fraction
 		list[i].Works = append(list[i].Works, work{r, c.title(r), marks.comment(r)})
 	}
 	for _, s := range list {
@@ -171,7 +169,7 @@ func withoutFolders(paths []string) *strings.Replacer {
 
 // title is the exercise's number and title, or the file's name if nobody knows
 // which exercise it is.
-func (c Class) title(r grade.Report) string {
+func (c Class) title(r verdict.Report) string {
 	for _, e := range c.Exercises {
 		if e.Name == r.Exercise {
 			return number(e) + " " + e.Title

@@ -1,4 +1,4 @@
-package feedback
+package report
 
 import (
 	"os"
@@ -20,15 +20,15 @@ const evil = `</pre></script><script>alert(1)</script>\x1b[31m`
 
 // judged is a report on somebody who fails the second check with that message and
 // hint.
-func judged(student, message, hint string) grade.Report {
-	return grade.Report{Student: student, Submission: student + "/04b.ipynb", Exercise: clock.Name, Score: 40, MaxScore: 100, Checks: []grade.Check{
+func judged(student, message, hint string) verdict.Report {
+	return verdict.Report{Student: student, Submission: student + "/04b.ipynb", Exercise: clock.Name, Score: 40, MaxScore: 100, Checks: []verdict.Check{
 		{Name: "alone", Points: 40, Passed: true, Message: "Numbers grow."},
 		{Name: "order", Points: 60, Message: message, Hint: hint, Seed: 7, Drawing: nb.Output{"image/svg+xml": `<svg xmlns="http://www.w3.org/2000/svg" width="720" height="90" viewBox="0 0 720 90"><text>run</text></svg>`}},
 	}}
 }
 
 // pagesOf makes the pages of reports, with a table of marks.
-func pagesOf(t *testing.T, marks Marks, reports ...grade.Report) map[string]string {
+func pagesOf(t *testing.T, marks Marks, reports ...verdict.Report) map[string]string {
 	t.Helper()
 	files, err := Class{Exercises: []*exercise.Exercise{clock}, Reports: marks.Apply(reports), Marks: marks}.Pages()
 	if err != nil {
@@ -59,8 +59,8 @@ func TestTextStaysText(t *testing.T) {
 		t.Fatal(err)
 	}
 	a, b := judged(evil, evil, evil), judged("ben"+evil, evil, evil)
-	a.From, b.From = grade.Submission{Path: path}, grade.Submission{Path: path}
-	lost := grade.Report{Student: "cem", Submission: "a/" + evil, Error: "it says " + evil, Note: evil}
+	a.From, b.From = verdict.Submission{Path: path}, verdict.Submission{Path: path}
+	lost := verdict.Report{Student: "cem", Submission: "a/" + evil, Error: "it says " + evil, Note: evil}
 	pages := pagesOf(t, Marks{{Student: evil, Exercise: clock.Name, Comment: evil, Line: 2}}, a, b, lost)
 	want(t, pages[ClassPage], "100 %: ", "<pre>")
 	for path, page := range pages {
@@ -79,7 +79,7 @@ func TestStudentsPage(t *testing.T) {
 }
 
 func TestClassPage(t *testing.T) {
-	lost := grade.Report{Student: "dora", Submission: "dora/a.ipynb", Exercise: clock.Name, MaxScore: 100, Error: "dora/a.ipynb: it is empty"}
+	lost := verdict.Report{Student: "dora", Submission: "dora/a.ipynb", Exercise: clock.Name, MaxScore: 100, Error: "dora/a.ipynb: it is empty"}
 	page := pagesOf(t, Marks{{Student: "nobody", Exercise: clock.Name, Comment: "Well done.", Line: 9}},
 		judged("anna", "a", "Line 3 of cell 2 waits. Save the number."), judged("ben", "b", "Save the number."), judged("cem", "c", ""), lost)[ClassPage]
 	want(t, page, `<td class="number">2</td><td><details><summary>Save the number.</summary><a href="students/anna.html">anna</a>, <a href="students/ben.html">ben</a>`,
@@ -117,7 +117,7 @@ func TestMarks(t *testing.T) {
 	if marks, err := ReadMarks(path, exercises); err != nil || marks != nil {
 		t.Fatal(marks, err)
 	}
-	class := Class{Reports: []grade.Report{judged("Müller, Anna", "", ""), judged("=ben", "", "")}}
+	class := Class{Reports: []verdict.Report{judged("Müller, Anna", "", ""), judged("=ben", "", "")}}
 	if err := os.WriteFile(path, []byte(strings.Replace(string(class.Table()), "'=ben,04b-lamport-clock,,", "'=ben,04b,85,\"Two\nlines\"", 1)), 0o644); err != nil {
 		t.Fatal(err)
 	}

@@ -1,4 +1,4 @@
-package feedback
+package report
 
 import (
 	"encoding/csv"
@@ -33,7 +33,7 @@ type Mark struct {
 	bonus // Points and Fraction include it
 }
 
-type bonus = grading.Bonus
+type bonus = rules.Bonus
 
 var columns = []string{"student", "exercise", "points", "comment"}
 
@@ -48,11 +48,11 @@ type markIndex struct {
 func (m Marks) index() markIndex {
 	x := markIndex{m, make(map[[2]string]int, len(m)), map[[2]string][]int{}}
 	for i, one := range m {
-		key := [2]string{class.Plain(one.Student), one.Exercise}
+		key := [2]string{roster.Plain(one.Student), one.Exercise}
 		if first, seen := x.at[key]; one.Student != "" && (!seen || m[first].isEmpty()) {
 			x.at[key] = i
 		}
-		if line, ok := grading.WrittenFor(one.Exercise); ok {
+		if line, ok := rules.WrittenFor(one.Exercise); ok {
 			key[1] = line.Number
 			x.written[key] = append(x.written[key], i)
 		}
@@ -62,9 +62,9 @@ func (m Marks) index() markIndex {
 
 // lines returns the indexes of the lines for a report, the most specific first. A line
 // may name the student as the class list does or as the path does, or name the team.
-func (m markIndex) lines(r grade.Report) (found []int) {
+func (m markIndex) lines(r verdict.Report) (found []int) {
 	for _, name := range []string{r.Student, r.From.Origin.Student, r.Team} {
-		if i, ok := m.at[[2]string{class.Plain(name), r.Exercise}]; ok && !slices.Contains(found, i) {
+		if i, ok := m.at[[2]string{roster.Plain(name), r.Exercise}]; ok && !slices.Contains(found, i) {
 			found = append(found, i)
 		}
 	}
@@ -72,17 +72,17 @@ func (m markIndex) lines(r grade.Report) (found []int) {
 }
 
 // allLines is lines, followed by those that mark the report's written answers.
-func (m markIndex) allLines(r grade.Report) []int {
+func (m markIndex) allLines(r verdict.Report) []int {
 	found := m.lines(r)
 	number, _, _ := strings.Cut(r.Exercise, "-")
 	for _, name := range slices.Compact([]string{r.Student, r.Team}) {
-		found = append(found, m.written[[2]string{class.Plain(name), number}]...)
+		found = append(found, m.written[[2]string{roster.Plain(name), number}]...)
 	}
 	return found
 }
 
 // comment joins the comments for a report, beginning with the team's.
-func (m markIndex) comment(r grade.Report) (text string) {
+func (m markIndex) comment(r verdict.Report) (text string) {
 	for _, i := range m.allLines(r) {
 		text = strings.TrimSpace(m.Marks[i].Comment + "\n" + text)
 	}
@@ -90,10 +90,10 @@ func (m markIndex) comment(r grade.Report) (text string) {
 }
 
 // points returns the lines that give a report points, beginning with the team's.
-func (m markIndex) points(r grade.Report) (marks []grading.Mark) {
+func (m markIndex) points(r verdict.Report) (marks []rules.Mark) {
 	for _, i := range slices.Backward(m.lines(r)) {
 		if line := m.Marks[i]; line.Points != nil {
-			marks = append(marks, grading.Mark{Points: float64(*line.Points) + line.Fraction, Relative: line.Relative, Excused: line.Excused})
+			marks = append(marks, rules.Mark{Points: float64(*line.Points) + line.Fraction, Relative: line.Relative, Excused: line.Excused})
 		}
 	}
 	return marks
@@ -104,16 +104,16 @@ func (m Mark) isEmpty() bool { return m.Points == nil && m.Comment == "" }
 // Apply puts points given by hand in place of those of the checks, and of what was taken
 // off for being late. Relative points are added to the result after the late penalty.
 // They leave an unknown result unknown.
-func (m Marks) Apply(reports []grade.Report) []grade.Report { return m.index().apply(reports) }
+func (m Marks) Apply(reports []verdict.Report) []verdict.Report { return m.index().apply(reports) }
 
-func (m markIndex) apply(reports []grade.Report) []grade.Report {
+func (m markIndex) apply(reports []verdict.Report) []verdict.Report {
 	for i := range reports {
 		r := &reports[i]
-		points := grading.Range{Least: r.Points(), Most: r.Points()}
+		points := rules.Range{Least: r.Points(), Most: r.Points()}
 		if r.Broken || r.Unknown != "" {
 			points.Most = math.Inf(1)
 		}
-		result := grading.Result{Points: points, Penalty: r.Penalty, Lateness: r.Lateness}
+		result := rules.Result{Points: points, Penalty: r.Penalty, Lateness: r.Lateness}
 		result.GiveByHand(m.points(*r), r.Judged())
 		if result.ByHand == "" || !result.Points.Known() {
 			continue
@@ -122,7 +122,7 @@ func (m markIndex) apply(reports []grade.Report) []grade.Report {
 		score, note := result.Points.Least+r.Penalty, result.ByHand
 		r.Score, r.Fraction = split(score)
 		if r.Fraction != 0 {
-			note += grading.ExactScore(float64(r.Score) + r.Fraction)
+			note += rules.ExactScore(float64(r.Score) + r.Fraction)
 		}
 		r.Excused = result.Excused
 		r.ByHand, r.Unknown, r.Note = true, "", strings.TrimSpace(note+" "+r.Note)
@@ -134,7 +134,7 @@ func (m markIndex) apply(reports []grade.Report) []grade.Report {
 // has names, they are in a last column.
 func (c Class) Table() []byte {
 	header := columns
-	named := slices.ContainsFunc(c.Reports, func(r grade.Report) bool { return r.From.Who.First+r.From.Who.Last != "" })
+	named := slices.ContainsFunc(c.Reports, func(r verdict.Report) bool { return r.From.Who.First+r.From.Who.Last != "" })
 	if named {
 		header = append(slices.Clone(columns), "name")
 	}
@@ -145,13 +145,13 @@ func (c Class) Table() []byte {
 func (c Class) missing(named bool) string {
 	var out strings.Builder
 	w, marks := csv.NewWriter(&out), c.Marks.index()
-	for _, r := range grade.Best(c.Reports) {
+	for _, r := range verdict.Best(c.Reports) {
 		if r.Exercise == "" || len(marks.lines(r)) > 0 {
 			continue
 		}
-		row := []string{class.Plain(r.Student), r.Exercise, "", ""}
+		row := []string{roster.Plain(r.Student), r.Exercise, "", ""}
 		if named {
-			row = append(row, class.Plain(r.From.Who.String()))
+			row = append(row, roster.Plain(r.From.Who.String()))
 		}
 		_ = w.Write(row)
 	}

@@ -1,4 +1,4 @@
-package feedback
+package report
 
 import (
 	"archive/zip"
@@ -39,13 +39,13 @@ func TestPointsByHandAsPeopleSaveThem(t *testing.T) {
 		"student, exercise, points, comment, name\nJörg, 04b, 87.5,\"good, but slow\", Jörg Ax\n",
 		"student,exercise,points,bonus,comment\nJörg,04b,85,2.5,\"good, but slow\"\n",
 	} {
-		r := marksOf(t, text).Apply([]grade.Report{judged("Jörg", "", "")})[0]
+		r := marksOf(t, text).Apply([]verdict.Report{judged("Jörg", "", "")})[0]
 		if comment := marksOf(t, text).index().comment(r); r.Points() != 87.5 || r.Score != 87 || comment != "good, but slow" {
 			t.Errorf("%q: %v points, %q", text, r.Points(), comment)
 		}
 	}
 	marks, err := ReadMarks("testdata/by-hand.xlsx", []*exercise.Exercise{clock})
-	if r := marks.Apply([]grade.Report{judged("7", "", ""), judged("8", "", ""), judged("9", "", "")}); err != nil || r[0].Points() != 87.1 || r[1].Points() != 45 || r[2].Points() != 35 {
+	if r := marks.Apply([]verdict.Report{judged("7", "", ""), judged("8", "", ""), judged("9", "", "")}); err != nil || r[0].Points() != 87.1 || r[1].Points() != 45 || r[2].Points() != 35 {
 		t.Errorf("%+v, %v", marks, err)
 	}
 	for text, want := range map[string]string{
@@ -73,27 +73,27 @@ func TestSigns(t *testing.T) {
 	} {
 		r := judged("ben", "", "")
 		r.Penalty, r.Team = x.penalty, "red"
-		if r = marksOf(t, columnLine+x.lines).Apply([]grade.Report{r})[0]; r.Points() != x.want {
+		if r = marksOf(t, columnLine+x.lines).Apply([]verdict.Report{r})[0]; r.Points() != x.want {
 			t.Errorf("%q with a penalty of %v: %v, not %v", x.lines, x.penalty, r.Points(), x.want)
 		}
 	}
 }
 
 func TestPointsByHandCountInEveryOutput(t *testing.T) {
-	reports := marksOf(t, columnLine+"ben,04b,87.5").Apply([]grade.Report{judged("ben", "", "")})
-	output := func(write func(io.Writer, []grade.Report) error) string {
+	reports := marksOf(t, columnLine+"ben,04b,87.5").Apply([]verdict.Report{judged("ben", "", "")})
+	output := func(write func(io.Writer, []verdict.Report) error) string {
 		var b bytes.Buffer
 		if err := write(&b, reports); err != nil {
 			t.Fatal(err)
 		}
 		return b.String()
 	}
-	want(t, output(grade.WriteCSV), ",87.5,0,87.5,100,")
-	want(t, output(grade.Class{Exercises: []*exercise.Exercise{clock}}.WriteTable), "ben,87.5\n")
-	want(t, output(grade.WriteJSON), `"score": 87,`, `"score_fraction": 0.5`, "The exact score is 87.5.")
-	want(t, output(grade.WriteJUnit), `tests="3" failures="2"`, "87.5 of 100 points count. Given by hand")
-	want(t, output(func(w io.Writer, r []grade.Report) error { return grade.WriteGradescope(w, r[0]) }), `"score": 87.5,`, "87.5 of 100 points count.")
-	want(t, output(func(w io.Writer, r []grade.Report) error { return r[0].WriteCard(w, 0) }), "87.5 of 100 points.")
+	want(t, output(verdict.WriteCSV), ",87.5,0,87.5,100,")
+	want(t, output(verdict.Class{Exercises: []*exercise.Exercise{clock}}.WriteTable), "ben,87.5\n")
+	want(t, output(verdict.WriteJSON), `"score": 87,`, `"score_fraction": 0.5`, "The exact score is 87.5.")
+	want(t, output(verdict.WriteJUnit), `tests="3" failures="2"`, "87.5 of 100 points count. Given by hand")
+	want(t, output(func(w io.Writer, r []verdict.Report) error { return verdict.WriteGradescope(w, r[0]) }), `"score": 87.5,`, "87.5 of 100 points count.")
+	want(t, output(func(w io.Writer, r []verdict.Report) error { return r[0].WriteCard(w, 0) }), "87.5 of 100 points.")
 
 	var classroom struct {
 		Tests []struct {
@@ -101,7 +101,7 @@ func TestPointsByHandCountInEveryOutput(t *testing.T) {
 			Message string
 		}
 	}
-	data, err := base64.StdEncoding.DecodeString(strings.TrimPrefix(output(grade.WriteClassroom), "result="))
+	data, err := base64.StdEncoding.DecodeString(strings.TrimPrefix(output(verdict.WriteClassroom), "result="))
 	if err := errors.Join(err, json.Unmarshal(data, &classroom)); err != nil {
 		t.Fatal(err)
 	}
@@ -111,13 +111,13 @@ func TestPointsByHandCountInEveryOutput(t *testing.T) {
 }
 
 func TestMoodleArchives(t *testing.T) {
-	handedIn := func(student, download, folder string) grade.Report {
+	handedIn := func(student, download, folder string) verdict.Report {
 		r := judged(student, "", "")
 		r.From.Path, r.From.Origin.System, r.From.Origin.Student = download+"/"+folder+"_assignsubmission_file/04b.ipynb", "Moodle", folder
 		return r
 	}
 	other := &exercise.Exercise{Name: "04c-vector-clock"}
-	reports := []grade.Report{handedIn("ann", "w1", "Ann Ax_11"), handedIn("ben", "w1", "Pair 1_3"), handedIn("cem", "w1", "Pair 1_3"), handedIn("ann", "w2", "Ann Ax_25"), judged("di", "", "")}
+	reports := []verdict.Report{handedIn("ann", "w1", "Ann Ax_11"), handedIn("ben", "w1", "Pair 1_3"), handedIn("cem", "w1", "Pair 1_3"), handedIn("ann", "w2", "Ann Ax_25"), judged("di", "", "")}
 	reports[1].Team, reports[2].Team, reports[3].Exercise = "Pair 1", "Pair 1", other.Name
 	files, err := MoodleArchives([]*exercise.Exercise{clock, other}, reports, marksOf(t, columnLine+"ann,04b,95,For Ann\nben,04b,10,For Ben\nPair 1,04b,+5,For both"))
 	if err != nil || len(files) != 2 || files[0].Path != "moodle-feedback-04b.zip" || files[1].Path != "moodle-feedback-04c.zip" {

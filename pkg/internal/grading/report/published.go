@@ -1,4 +1,4 @@
-package feedback
+package report
 
 import (
 	"github.com/faultline-go/faultline/pkg/internal/grading/similar"
@@ -17,7 +17,7 @@ func worksOf(all []entry) []similar.Work {
 			seen[one.Work.From.Path] = true
 		}
 		if n, err := one.Work.From.Read(); err == nil {
-			works[i].Cells = grade.Code(n)
+			works[i].Cells = verdict.Code(n)
 		}
 	}
 	return works

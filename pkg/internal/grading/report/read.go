@@ -1,4 +1,4 @@
-package feedback
+package report
 
 import (
 	"cmp"
@@ -183,12 +183,12 @@ func (t markTable) mark(row int, exercises []*exercise.Exercise) (Mark, error) {
 	if m.Exercise = column; err != nil || points+bonus == "" {
 		return m, err
 	}
-	if m.Excused = strings.EqualFold(points, grading.ExcusedText) || strings.EqualFold(points, "excused"); m.Excused {
+	if m.Excused = strings.EqualFold(points, rules.ExcusedText) || strings.EqualFold(points, "excused"); m.Excused {
 		m.Points = new(int)
 		return m, nil
 	}
 	base, signed, err := parsePoints(points)
-	if _, isWritten := grading.WrittenFor(m.Exercise); isWritten && err != nil {
+	if _, isWritten := rules.WrittenFor(m.Exercise); isWritten && err != nil {
 		return m, fmt.Errorf("points are %q: write only the number of points that this written answer earns", points)
 	}
 	if err != nil {
@@ -198,15 +198,15 @@ func (t markTable) mark(row int, exercises []*exercise.Exercise) (Mark, error) {
 	if m.Relative = signed || points == ""; !m.Relative {
 		extra = max(extra, -base)
 	}
-	m.Points, m.bonus = new(int), grading.Bonus(extra)
+	m.Points, m.bonus = new(int), rules.Bonus(extra)
 	*m.Points, m.Fraction = split(base + extra)
 	return m, err
 }
 
 // columnNamed returns the full name of an exercise, or the name for the questions on its code or for its written answer.
 func columnNamed(name string, exercises []*exercise.Exercise) (string, error) {
-	number, isOwnCode := grading.OwnCodeFor(name)
-	answered, isWritten := grading.WrittenFor(name)
+	number, isOwnCode := rules.OwnCodeFor(name)
+	answered, isWritten := rules.WrittenFor(name)
 	e, err := exercise.Find(exercises, cmp.Or(number, answered.Number, name))
 	switch {
 	case err != nil:

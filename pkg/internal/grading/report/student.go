@@ -1,4 +1,4 @@
-package feedback
+package report
 
 import (
 	"cmp"
@@ -7,7 +7,6 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/course/added"
 	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
-	"github.com/faultline-go/faultline/pkg/internal/course/quiz/exam"
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/web"
@@ -51,7 +50,7 @@ func (w work) OnlyByHand() bool {
 // place orders a page by the exercises' numbers. Questions on a student's own code follow their
 // exercise, and files of no known exercise come last.
 func (w work) place() string {
-	if number, ok := grading.OwnCodeFor(w.Exercise); ok {
+	if number, ok := rules.OwnCodeFor(w.Exercise); ok {
 		return number + "~"
 	}
 	return cmp.Or(w.Exercise, "~")
@@ -64,19 +63,19 @@ func (w work) Withheld() bool {
 }
 
 // IsOwnCode reports whether the work is the answers to questions on the student's own code.
-func (w work) IsOwnCode() bool { return grading.IsOwnCode(w.Exercise) }
+func (w work) IsOwnCode() bool { return rules.IsOwnCode(w.Exercise) }
 
 // Review shows each question of a quiz with the student's answer and the explanation.
 func (w work) Review() (template.HTML, error) {
 	if w.Quiz == nil {
 		return "", nil
 	}
-	return exam.Review(w.Quiz.Answers)
+	return quiz.Review(w.Quiz.Answers)
 }
 
 // failure is a check that failed, with its run.
 type failure struct {
-	grade.Check
+	verdict.Check
 	First   bool          // its hint is on the card
 	Picture template.HTML // "" if no run was recorded
 }

@@ -1,4 +1,4 @@
-package class
+package roster
 
 import (
 	"cmp"
@@ -33,11 +33,11 @@ func Of(students []string) *List {
 
 // Fill is [List.FillGrades] for points that are either known or missing.
 func (l *List) Fill(w io.Writer, columns []Column, points func(student, column int) (float64, bool)) error {
-	return l.FillGrades(w, columns, func(student, column int) grading.Entry {
+	return l.FillGrades(w, columns, func(student, column int) rules.Entry {
 		if got, ok := points(student, column); ok {
-			return grading.Entry{State: grading.Earned, Points: got}
+			return rules.Entry{State: rules.Earned, Points: got}
 		}
-		return grading.Entry{}
+		return rules.Entry{}
 	})
 }
 
@@ -48,7 +48,7 @@ func (l *List) Fill(w io.Writer, columns []Column, points func(student, column i
 // the table states. Missing work never replaces what a cell contains. A worksheet's times
 // of grading are written in a form that Moodle imports in any language. If it is unclear
 // where the points belong, FillGrades writes nothing and returns an error.
-func (l *List) FillGrades(w io.Writer, columns []Column, grades func(student, column int) grading.Entry) error {
+func (l *List) FillGrades(w io.Writer, columns []Column, grades func(student, column int) rules.Entry) error {
 	f := l.filling(columns, grades)
 	err := f.fill()
 	if err == nil {
@@ -61,7 +61,7 @@ func (l *List) FillGrades(w io.Writer, columns []Column, grades func(student, co
 	return err
 }
 
-func (l *List) filling(columns []Column, grades func(student, column int) grading.Entry) *filling {
+func (l *List) filling(columns []Column, grades func(student, column int) rules.Entry) *filling {
 	f := &filling{List: l, columns: columns, grades: grades, width: l.table.Width(), possible: l.table.pointsPossible(), filled: map[int][]int{}}
 	for i, row := range l.table.Rows {
 		f.out = append(f.out, slices.Clone(row))
@@ -93,13 +93,13 @@ var harmless = regexp.MustCompile(`^(-+|-\d[\d.,]*%?)$`)
 type filling struct {
 	*List
 	columns  []Column
-	grades   func(student, column int) grading.Entry
+	grades   func(student, column int) rules.Entry
 	filled   map[int][]int // the exercises in each column of the table that has been filled
 	out      [][]string
 	width    int
 	possible int // Canvas's row of maximum points, or -1
-	notices  grading.Notices
-	choose   func(grading.Cell) string // nil unless this is an upload
+	notices  rules.Notices
+	choose   func(rules.Cell) string // nil unless this is an upload
 }
 
 func (f *filling) fill() error {
@@ -158,10 +158,10 @@ func (f *filling) addColumn(title string) int {
 
 // sum returns a student's grade in some exercises together, and their maximum. Both leave out
 // the exercises from which the student is excused.
-func (f *filling) sum(student int, exercises []int) (sum grading.Entry, most float64) {
-	sum.State = grading.Excused
+func (f *filling) sum(student int, exercises []int) (sum rules.Entry, most float64) {
+	sum.State = rules.Excused
 	for _, c := range exercises {
-		if entry := f.grades(student, c); entry.State != grading.Excused {
+		if entry := f.grades(student, c); entry.State != rules.Excused {
 			sum, most = sum.Plus(entry), most+float64(f.columns[c].Most)
 		}
 	}
@@ -169,19 +169,19 @@ func (f *filling) sum(student int, exercises []int) (sum grading.Entry, most flo
 }
 
 // keeps reports whether a student's cell stays as it is, and says so where that hides a grade.
-func (f *filling) keeps(student, at int, sum grading.Entry) bool {
+func (f *filling) keeps(student, at int, sum rules.Entry) bool {
 	old, title := f.table.Cell(f.rows[student], at), f.out[f.table.Header][at]
 	switch {
 	case f.choose != nil:
 		return false
-	case sum.State == grading.Pending, sum.State == grading.Excused && excused.MatchString(old):
-	case sum.State == grading.Unknown:
+	case sum.State == rules.Pending, sum.State == rules.Excused && excused.MatchString(old):
+	case sum.State == rules.Unknown:
 		if isNumber(old) {
 			f.notices.Note("%q keeps the earlier %s of %s, although the points are now unknown", title, old, f.Students[student])
 		}
 	case excused.MatchString(old):
 		f.notices.Note("%s is excused from %q or is not assigned to it, so %s stays in place of %s points", f.Students[student], title, old, Number(sum.Points))
-	case sum.State == grading.Missing && isNumber(old):
+	case sum.State == rules.Missing && isNumber(old):
 		if n, _ := table.Number(old); n > 0 {
 			f.notices.Note("%q keeps the earlier %s of %s, of whom this run has no work", title, old, f.Students[student])
 		}
@@ -215,16 +215,16 @@ func (f *filling) fillColumn(at int, exercises []int, limit float64) {
 }
 
 // put writes a grade that has been scaled, and reports whether that changes the cell.
-func (f *filling) put(student, at int, exercises []int, sum grading.Entry, scale float64) bool {
-	cell := grading.Cell{Student: student, State: sum.State, Old: f.table.Cell(f.rows[student], at), Scale: scale}
+func (f *filling) put(student, at int, exercises []int, sum rules.Entry, scale float64) bool {
+	cell := rules.Cell{Student: student, State: sum.State, Old: f.table.Cell(f.rows[student], at), Scale: scale}
 	for _, c := range exercises {
 		cell.Exercises = append(cell.Exercises, f.columns[c].Exercise)
 	}
 	switch title := f.out[f.table.Header][at]; {
-	case sum.State == grading.Earned, sum.State == grading.Missing:
+	case sum.State == rules.Earned, sum.State == rules.Missing:
 		cell.New = Number(sum.Points)
-	case sum.State == grading.Excused && !f.moodle && !strings.Contains(title, "[Total Pts"): // Moodle and Blackboard import only numbers
-		cell.New = grading.ExcusedText
+	case sum.State == rules.Excused && !f.moodle && !strings.Contains(title, "[Total Pts"): // Moodle and Blackboard import only numbers
+		cell.New = rules.ExcusedText
 	}
 	text := cell.New
 	if f.choose != nil {
@@ -253,7 +253,7 @@ func (f *filling) fillGrade(exercises []int) error {
 	}
 	for i, row := range f.rows {
 		sum, ours := f.sum(i, exercises)
-		if sum.State == grading.Pending && t.cell(row, grade) == "" {
+		if sum.State == rules.Pending && t.cell(row, grade) == "" {
 			f.notices.Note("Grade stays empty for missing work until its exercises have closed, and Moodle leaves empty grades out of totals by default: it becomes 0 after closes in the course file, and after any extension or resit of the student")
 		}
 		if f.keeps(i, t.columns[grade][0], sum) {
@@ -293,7 +293,7 @@ func (f *filling) rewriteGradingTimes() {
 }
 
 // Number writes points, with two decimals where they are needed.
-func Number(points float64) string { return grading.Number(points) }
+func Number(points float64) string { return rules.Number(points) }
 
 // Plain keeps a spreadsheet from taking a text for a formula.
 func Plain(s string) string {

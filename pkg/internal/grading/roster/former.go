@@ -1,4 +1,4 @@
-package class
+package roster
 
 import (
 	"maps"
@@ -11,13 +11,13 @@ import (
 // Identities returns how the list names each of its Students.
 //
 // It is internal to Faultline, and is exported only for Faultline's other packages.
-func (l *List) Identities() (all []grading.Identity) {
+func (l *List) Identities() (all []rules.Identity) {
 	if l == nil {
 		return nil
 	}
 	for i, s := range l.Students {
 		logins := slices.DeleteFunc(l.table.all(l.rows[i], id), func(id string) bool { return id == s.ID })
-		all = append(all, grading.Identity{ID: s.ID, Name: strings.TrimSpace(s.First + " " + s.Last), Email: s.Email, Logins: strings.Join(logins, " ")})
+		all = append(all, rules.Identity{ID: s.ID, Name: strings.TrimSpace(s.First + " " + s.Last), Email: s.Email, Logins: strings.Join(logins, " ")})
 	}
 	return all
 }
@@ -26,14 +26,14 @@ func (l *List) Identities() (all []grading.Identity) {
 // students by their aliases, which are given by ID. An alias never takes a name from its bearer.
 //
 // It is internal to Faultline, and is exported only for Faultline's other packages.
-func (l *List) With(rows []Entry, aliases map[string][]grading.Identity) *List {
+func (l *List) With(rows []Entry, aliases map[string][]rules.Identity) *List {
 	c := *l
 	c.Students, c.Warnings, c.worksheet = slices.Clip(l.Students), slices.Clip(l.Warnings), slices.Clip(l.worksheet)
 	c.rows, c.table.Rows = slices.Clip(l.rows), slices.Clip(l.table.Rows)
 	c.known, c.groups = maps.Clone(l.known), maps.Clone(l.groups)
 	for _, e := range rows {
 		i := len(c.Students)
-		c.knowAs(grading.Identity{ID: e.Student.ID, Name: e.Student.String(), Email: e.Student.Email}, i)
+		c.knowAs(rules.Identity{ID: e.Student.ID, Name: e.Student.String(), Email: e.Student.Email}, i)
 		c.Students = append(c.Students, e.Student)
 		c.rows, c.table.Rows = append(c.rows, len(c.table.Rows)), append(c.table.Rows, nil)
 		if c.moodle {
@@ -53,7 +53,7 @@ func (l *List) With(rows []Entry, aliases map[string][]grading.Identity) *List {
 	return &c
 }
 
-func (l *List) knowAs(who grading.Identity, student int) {
+func (l *List) knowAs(who rules.Identity, student int) {
 	login, _, _ := strings.Cut(who.Email, "@")
 	keys := append(strings.Fields(who.Logins), who.ID, numericKey(who.ID), who.Email, login)
 	if number := digits.FindString(who.ID); number != "" && (l.moodle || number == who.ID) {

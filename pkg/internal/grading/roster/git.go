@@ -1,4 +1,4 @@
-package class
+package roster
 
 import (
 	"bytes"

@@ -1,4 +1,4 @@
-package people
+package roster
 
 import (
 	"cmp"
@@ -12,16 +12,16 @@ type Change struct {
 	// Version counts the different rosters that runs have seen. It is 0 in a line written by hand.
 	Version int
 	Removed bool
-	grading.Identity
+	rules.Identity
 }
 
-// History lists the changes of a roster in order.
-type History []Change
+// Changes lists the changes of a roster in order.
+type Changes []Change
 
 // versions returns each roster that there has been. Somebody who was removed without having
 // been added is on a roster of their own, before the others.
-func (h History) versions() (rosters [][]grading.Identity) {
-	var present []grading.Identity
+func (h Changes) versions() (rosters [][]rules.Identity) {
+	var present []rules.Identity
 	h = slices.SortedStableFunc(slices.Values(h), func(a, b Change) int { return cmp.Compare(a.Version, b.Version) })
 	for i, c := range h {
 		if !c.Removed {
@@ -29,7 +29,7 @@ func (h History) versions() (rosters [][]grading.Identity) {
 		} else if at := slices.Index(present, c.Identity); at >= 0 {
 			present = slices.Delete(present, at, at+1)
 		} else {
-			rosters = slices.Insert(rosters, 0, []grading.Identity{c.Identity})
+			rosters = slices.Insert(rosters, 0, []rules.Identity{c.Identity})
 		}
 		if i == len(h)-1 || h[i+1].Version != c.Version {
 			rosters = append(rosters, slices.Clone(present))
@@ -39,8 +39,8 @@ func (h History) versions() (rosters [][]grading.Identity) {
 }
 
 // Until returns the history with the changes that lead to a roster.
-func (h History) Until(roster []grading.Identity) History {
-	var last []grading.Identity
+func (h Changes) Until(roster []rules.Identity) Changes {
+	var last []rules.Identity
 	if versions := h.versions(); versions != nil {
 		last = versions[len(versions)-1]
 	}
@@ -58,8 +58,8 @@ func (h History) Until(roster []grading.Identity) History {
 	return h
 }
 
-func without(list, others []grading.Identity) (rest []grading.Identity) {
-	count := map[grading.Identity]int{}
+func without(list, others []rules.Identity) (rest []rules.Identity) {
+	count := map[rules.Identity]int{}
 	for _, who := range others {
 		count[who]++
 	}

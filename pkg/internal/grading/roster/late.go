@@ -1,4 +1,4 @@
-package class
+package roster
 
 import (
 	"fmt"
@@ -77,11 +77,11 @@ func (l Late) Deadline(exercise string) time.Time {
 // Penalty is what is taken off for handing in at that time, of the most points
 // that one can have. The seconds of the deadline's minute do not count.
 func (l Late) Penalty(exercise string, at time.Time, most int) float64 {
-	e := grading.Exercise{Name: exercise, Points: float64(most), Deadline: l.Deadline(exercise)}
-	rules := grading.Rules{PercentPerDay: l.Percent, Exercises: []grading.Exercise{e}}
+	e := rules.Exercise{Name: exercise, Points: float64(most), Deadline: l.Deadline(exercise)}
+	rules := rules.Rules{PercentPerDay: l.Percent, Exercises: []rules.Exercise{e}}
 	return rules.Index().Term("", exercise).Penalty(at)
 }
 
 // DaysLate returns the number of days that have begun after a deadline. It returns 0
 // if either time is zero.
-func DaysLate(due, at time.Time) int { return grading.DaysLate(due, at) }
+func DaysLate(due, at time.Time) int { return rules.DaysLate(due, at) }

@@ -1,4 +1,4 @@
-package people
+package roster
 
 import (
 	"cmp"
@@ -11,7 +11,7 @@ import (
 
 // row is a student on one list.
 type row struct {
-	grading.Identity
+	rules.Identity
 	list         int
 	name, number string // folded; the number is "" if the list has none
 	person       *person
@@ -43,8 +43,8 @@ func (p *person) absorb(other *person) {
 	}
 }
 
-// numberOf returns a student's number on a list, without Moodle's word for a participant.
-func numberOf(who grading.Identity) string {
+// listedNumber returns a student's number on a list, without Moodle's word for a participant.
+func listedNumber(who rules.Identity) string {
 	if who.ID == who.Email || who.ID == who.Name || table.IsRounded(who.ID) {
 		return ""
 	}
@@ -52,11 +52,11 @@ func numberOf(who grading.Identity) string {
 }
 
 // add adds a list, and finds out with which earlier list it shares its numbers.
-func (c *Class) add(list []grading.Identity) {
+func (c *People) add(list []rules.Identity) {
 	index := len(c.lists)
 	rows, byNumber := make([]*row, len(list)), map[string]*row{}
 	for i, who := range list {
-		r := &row{Identity: who, list: index, name: table.Fold(who.Name), number: numberOf(who)}
+		r := &row{Identity: who, list: index, name: table.Fold(who.Name), number: listedNumber(who)}
 		r.person = &person{[]*row{r}}
 		rows[i], byNumber[r.number] = r, r
 	}
@@ -90,7 +90,7 @@ func sharesNumbers(list []*row, other map[string]*row) (agrees bool) {
 }
 
 // link joins the persons whose rows have the same key, unless two of them are known to differ.
-func (c *Class) link(key func(*row) string, differ func(a, b *person) bool) {
+func (c *People) link(key func(*row) string, differ func(a, b *person) bool) {
 	var keys []string
 	rows := map[string][]*row{}
 	for _, r := range slices.Concat(c.lists...) {
@@ -117,7 +117,7 @@ func (c *Class) link(key func(*row) string, differ func(a, b *person) bool) {
 }
 
 // differ reports whether two persons are on one list, or have different numbers of the same kind.
-func (c *Class) differ(a, b *person) bool {
+func (c *People) differ(a, b *person) bool {
 	return a.isBeside(b) || slices.ContainsFunc(a.rows, func(x *row) bool {
 		return slices.ContainsFunc(b.rows, func(y *row) bool {
 			return c.numbering[x.list] == c.numbering[y.list] && x.number != "" && y.number != "" && x.number != y.number

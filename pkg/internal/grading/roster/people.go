@@ -1,6 +1,4 @@
-// Package people finds out which rows of a term's rosters and platform tables are the same
-// student, and who has left. Start with [Follow].
-package people
+package roster
 
 import (
 	"cmp"
@@ -12,8 +10,8 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/grading/table"
 )
 
-// Class has the rows of all lists, joined into persons.
-type Class struct {
+// People has the rows of all lists, joined into persons.
+type People struct {
 	lists     [][]*row // the rosters, the present one last, and then the platform's tables
 	numbering []int    // equal for the lists that number students alike
 	present   int      // the index of the present roster
@@ -22,8 +20,8 @@ type Class struct {
 // Follow joins the rows of the rosters and of the platform's tables: by address, by number, as
 // the instructor has said, and lastly by name. Renamed has pairs of an ID on the present roster
 // and a former ID, name or address.
-func Follow(rosters History, tables [][]grading.Identity, renamed [][2]string) *Class {
-	c, versions := &Class{}, rosters.versions()
+func Follow(rosters Changes, tables [][]rules.Identity, renamed [][2]string) *People {
+	c, versions := &People{}, rosters.versions()
 	if versions == nil {
 		versions = append(versions, nil)
 	}
@@ -51,12 +49,12 @@ func Follow(rosters History, tables [][]grading.Identity, renamed [][2]string) *
 	return c
 }
 
-// Student is somebody who is or was on the roster.
-type Student struct {
+// Person is somebody who is or was on the roster.
+type Person struct {
 	// Identity is that on the last roster that had the student. No two have the same ID.
-	grading.Identity
+	rules.Identity
 	// Aliases are the student's rows on all lists, without the IDs that mean nothing on the roster.
-	Aliases []grading.Identity
+	Aliases []rules.Identity
 	// Formerly is an earlier name or address on the roster, or "".
 	Formerly string
 	Left     bool
@@ -66,14 +64,14 @@ type Student struct {
 }
 
 // Students returns the students of the present roster, and then those who have left.
-func (c *Class) Students() (students []Student) {
+func (c *People) Students() (students []Person) {
 	seen, taken := map[*person]bool{}, map[string]bool{}
 	for _, list := range slices.Backward(c.lists[:c.present+1]) {
 		for _, r := range list {
 			if seen[r.person] {
 				continue
 			}
-			s := Student{Identity: r.Identity, Left: r.list != c.present, Formerly: formerly(r)}
+			s := Person{Identity: r.Identity, Left: r.list != c.present, Formerly: formerly(r)}
 			for s.ID = cmp.Or(s.ID, s.Email, s.Name); taken[s.ID]; {
 				s.ID += " (left)"
 			}
@@ -89,8 +87,8 @@ func (c *Class) Students() (students []Student) {
 }
 
 // Aliases returns the names and addresses of the students in one of the tables, by their ID there.
-func (c *Class) Aliases(index int) map[string][]grading.Identity {
-	byID := map[string][]grading.Identity{}
+func (c *People) Aliases(index int) map[string][]rules.Identity {
+	byID := map[string][]rules.Identity{}
 	for _, r := range c.lists[c.present+1+index] {
 		if all := aliases(r, func(int) bool { return false }); len(all) > 1 {
 			byID[r.ID] = all
@@ -99,7 +97,7 @@ func (c *Class) Aliases(index int) map[string][]grading.Identity {
 	return byID
 }
 
-func aliases(r *row, keepsID func(list int) bool) (all []grading.Identity) {
+func aliases(r *row, keepsID func(list int) bool) (all []rules.Identity) {
 	for _, other := range r.person.rows {
 		alias := other.Identity
 		if !keepsID(other.list) {
@@ -125,7 +123,7 @@ func formerly(r *row) string {
 	return ""
 }
 
-func (c *Class) successors(last *row) (ids []string) {
+func (c *People) successors(last *row) (ids []string) {
 	for _, next := range c.lists[last.list+1] {
 		if now := next.person.on(c.present); now != nil && !c.differ(last.person, next.person) {
 			ids = append(ids, now.ID)

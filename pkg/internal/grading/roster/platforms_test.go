@@ -1,4 +1,4 @@
-package class
+package roster
 
 import (
 	"bytes"
@@ -64,8 +64,8 @@ func TestTimesOfGradingAreWrittenForStrtotime(t *testing.T) {
 			t.Errorf("%q: %v\n%s", text, err, whole)
 		}
 		var upload bytes.Buffer
-		entry := func(int, int) grading.Entry { return grading.Entry{State: grading.Earned, Points: 80} }
-		notices, err := l.Upload(&upload, []Column{{"04b-lamport-clock", 100}}, entry, func(c grading.Cell) string { return c.New })
+		entry := func(int, int) rules.Entry { return rules.Entry{State: rules.Earned, Points: 80} }
+		notices, err := l.Upload(&upload, []Column{{"04b-lamport-clock", 100}}, entry, func(c rules.Cell) string { return c.New })
 		if err != nil || !strings.HasSuffix(upload.String(), ",80,"+want+"\n") {
 			t.Errorf("%q: %v\n%s", text, err, &upload)
 		}

@@ -1,9 +1,8 @@
-// Package class says who is who in a class: which student handed in a file, by
+// Package roster says who is who in a class: which student handed in a file, by
 // where the paths of all files differ ([Students]), and what the class's own list
-// says of them ([List]).
-//
-// This package is part of Faultline's tooling and is not meant to be imported.
-package class
+// says of them ([List]). [Follow] finds out which rows of a term's rosters and
+// platform tables are the same student, and who has left.
+package roster
 
 import (
 	"cmp"

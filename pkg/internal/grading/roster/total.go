@@ -1,4 +1,4 @@
-package class
+package roster
 
 import (
 	"cmp"
@@ -27,11 +27,11 @@ func (f *filling) fillTotal() {
 		at = f.addColumn(total)
 	}
 	for i, row := range f.rows {
-		var sum grading.Entry
+		var sum rules.Entry
 		for _, part := range parts {
 			sum = sum.Plus(f.entryIn(i, part))
 		}
-		if sum.State == grading.Pending || sum.State == grading.Unknown {
+		if sum.State == rules.Pending || sum.State == rules.Unknown {
 			f.set(row, at, "")
 		} else {
 			f.set(row, at, Number(sum.Points))
@@ -40,22 +40,22 @@ func (f *filling) fillTotal() {
 }
 
 // entryIn returns what a student's cell adds to the total.
-func (f *filling) entryIn(student, at int) grading.Entry {
+func (f *filling) entryIn(student, at int) rules.Entry {
 	cell := table.Table{Rows: f.out}.Cell(f.rows[student], at)
 	exercises, graded := f.filled[at]
 	sum, _ := f.sum(student, exercises)
 	switch points, ok := table.Number(cell); {
 	case excused.MatchString(cell):
-		return grading.Entry{}
-	case sum.State == grading.Unknown:
+		return rules.Entry{}
+	case sum.State == rules.Unknown:
 		return sum
 	case ok:
-		return grading.Entry{State: grading.Earned, Points: points}
+		return rules.Entry{State: rules.Earned, Points: points}
 	case graded && cell == "":
-		return grading.Entry{}
+		return rules.Entry{}
 	}
 	f.notices.Note("%s of %s is unknown, because %q has no number: write the points there, or 0 if nothing was handed in", total, f.Students[student], f.out[f.table.Header][at])
-	return grading.Entry{State: grading.Unknown}
+	return rules.Entry{State: rules.Unknown}
 }
 
 // ownTitle matches the title of a column that an earlier run has added.

@@ -1,4 +1,4 @@
-package class
+package roster
 
 import (
 	"io"
@@ -12,7 +12,7 @@ import (
 // identify students and those of the exercises, and choose returns the text of each grade's cell.
 //
 // It is internal to Faultline, and is exported only for Faultline's other packages.
-func (l *List) Upload(w io.Writer, columns []Column, grades func(student, column int) grading.Entry, choose func(grading.Cell) string) (grading.Notices, error) {
+func (l *List) Upload(w io.Writer, columns []Column, grades func(student, column int) rules.Entry, choose func(rules.Cell) string) (rules.Notices, error) {
 	f := l.filling(columns, grades)
 	f.choose = choose
 	if err := f.fill(); err != nil {

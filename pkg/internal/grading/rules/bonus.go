@@ -1,4 +1,4 @@
-package grading
+package rules
 
 // Bonus is the part of a line of points by hand that stands in the column bonus. A line
 // embeds it, so that it stays out of the line's public fields.

@@ -1,4 +1,4 @@
-package grading
+package rules
 
 // State says what a table may show of a grade. The state of a sum is the highest of its parts.
 type State int

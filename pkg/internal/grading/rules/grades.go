@@ -1,10 +1,10 @@
-// Package grading has the rules that turn attempts into grades. [Grades] is the only place
+// Package rules has the rules that turn attempts into grades. [Grades] is the only place
 // in which a grade is decided: readers produce its attempts, and tables and pages display
 // its results. docs/teach/grading.md states the rules.
 //
 // Weak evidence gives a range of points instead of a number. A grade is known if the
 // evidence leaves only one value for the best attempt.
-package grading
+package rules
 
 import (
 	"fmt"

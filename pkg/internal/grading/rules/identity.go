@@ -1,4 +1,4 @@
-package grading
+package rules
 
 // Identity is how one list names a student.
 type Identity struct {

@@ -7,8 +7,6 @@ import (
 	"errors"
 	"slices"
 	"strings"
-
-	"github.com/faultline-go/faultline/pkg/internal/grading/wasmfile"
 )
 
 // Most of a grading goes into compiling Go's runtime to machine code, and much of the
@@ -42,7 +40,7 @@ func withoutCold(wasm []byte) []byte { return withTraps(wasm, coldNames(wasm)) }
 // withTraps replaces the bodies of the functions in the sorted list cold.
 func withTraps(wasm []byte, cold []string) []byte {
 	names := functionNames(wasm)
-	lean, err := wasmfile.Rewrite(wasm, func(id byte, body []byte) ([]byte, error) {
+	lean, err := RewriteModule(wasm, func(id byte, body []byte) ([]byte, error) {
 		if id != codeSection {
 			return body, nil
 		}
@@ -68,7 +66,7 @@ func withTraps(wasm []byte, cold []string) []byte {
 
 // functionNames are those that Go's linker writes, in the order of the code section.
 func functionNames(wasm []byte) (names []string) {
-	_, _ = wasmfile.Rewrite(wasm, func(id byte, body []byte) ([]byte, error) {
+	_, _ = RewriteModule(wasm, func(id byte, body []byte) ([]byte, error) {
 		if rest, ok := bytes.CutPrefix(body, []byte("\x04name\x01")); ok && id == customSection {
 			in := &leb{data: (&leb{data: rest}).bytes()}
 			for count := in.unsigned(); count > 0 && in.err == nil; count-- {

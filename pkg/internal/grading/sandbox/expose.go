@@ -3,11 +3,9 @@ package sandbox
 import (
 	"encoding/binary"
 	"strconv"
-
-	"github.com/faultline-go/faultline/pkg/internal/grading/wasmfile"
 )
 
-var errModule = wasmfile.ErrMalformed
+var errModule = ErrMalformedModule
 
 const (
 	customSection = 0
@@ -22,7 +20,7 @@ const (
 // copy of another one. Go's linker exports none. It also joins the data segments.
 func expose(wasm []byte) ([]byte, error) {
 	var mutable []uint64
-	return wasmfile.Rewrite(wasm, func(id byte, body []byte) (_ []byte, err error) {
+	return RewriteModule(wasm, func(id byte, body []byte) (_ []byte, err error) {
 		switch id {
 		case globalSection:
 			mutable, err = mutableGlobals(body)

@@ -9,7 +9,6 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/grading/wasmfile"
 	"github.com/faultline-go/faultline/pkg/internal/source/gorelease"
 )
 
@@ -47,7 +46,7 @@ func testedGo(ctx context.Context, goCmd string) (command, version string, err e
 
 // builtBy returns the release of Go that linked a module, or "" if the module does not say.
 func builtBy(wasm []byte) (release string) {
-	_, _ = wasmfile.Rewrite(wasm, func(id byte, body []byte) ([]byte, error) {
+	_, _ = RewriteModule(wasm, func(id byte, body []byte) ([]byte, error) {
 		if id == customSection && string((&leb{data: body}).bytes()) == "producers" {
 			release = string(goRelease.Find(body))
 		}

@@ -9,8 +9,6 @@
 // [Workshop.Warm] makes the first build fast and belongs into set-up.
 //
 // A guest that leaves in any way, exit code 0 included, has failed.
-//
-// This package is part of Faultline's tooling and is not meant to be imported.
 package sandbox
 
 import (

@@ -6,8 +6,6 @@
 // Each run of words is a fingerprint, as in "Winnowing: Local Algorithms for
 // Document Fingerprinting" (Schleimer, Wilkerson and Aiken, 2003). Solutions are
 // short, so all fingerprints are compared, and none is winnowed out.
-//
-// This package is part of Faultline's tooling and is not meant to be imported.
 package similar
 
 import (

@@ -12,7 +12,7 @@ import (
 // source is the code as a submission, as if it were a notebook's only cell.
 func (t *trial) source(code string) (sandbox.Source, error) {
 	n := &notebook.Notebook{Cells: []*notebook.Cell{{Type: notebook.Code, ID: "version", Source: code}}}
-	return grade.Extract(n, t.exercise)
+	return verdict.Extract(n, t.exercise)
 }
 
 var solutionMarker = regexp.MustCompile(`(BEGIN|END) SOLUTION`)

@@ -3,8 +3,6 @@
 // and a submission that does nothing earn nothing, and at least five wrong
 // versions fail a check, and none gets the hint of another
 // mistake. Start with [Exercise].
-//
-// This package is part of Faultline's tooling and is not meant to be imported.
 package validate
 
 import (
@@ -77,7 +75,7 @@ func (r Report) Finished() bool {
 // trial is an exercise that is being tried.
 type trial struct {
 	exercise *exercise.Exercise
-	grader   *grade.Grader
+	grader   *verdict.Grader
 	root     string
 	options  Options
 	solution sandbox.Source
@@ -87,7 +85,7 @@ type trial struct {
 
 // Exercise tries the exercise of the clone at root. An error means that it
 // could not be tried.
-func Exercise(ctx context.Context, root string, g *grade.Grader, e *exercise.Exercise, o Options) (Report, error) {
+func Exercise(ctx context.Context, root string, g *verdict.Grader, e *exercise.Exercise, o Options) (Report, error) {
 	t := &trial{exercise: e, grader: g, root: root, options: o}
 	report := Report{Exercise: e.Name}
 	solution, err := t.extract(release.Solutions)
@@ -145,7 +143,7 @@ func (t *trial) extract(folder string) (sandbox.Source, error) {
 	if folder == release.Solutions {
 		carryParts(n, filepath.Dir(path))
 	}
-	source, err := grade.Extract(n, t.exercise)
+	source, err := verdict.Extract(n, t.exercise)
 	if err != nil {
 		return source, fmt.Errorf("%s: %w", path, err)
 	}

@@ -1,4 +1,4 @@
-package grade
+package verdict
 
 import (
 	"fmt"
@@ -33,7 +33,7 @@ func (r Report) adjustment() string {
 	if r.Excused {
 		return r.Note
 	}
-	text := fmt.Sprintf("%s of %d points count.", class.Number(r.Points()), r.MaxScore)
+	text := fmt.Sprintf("%s of %d points count.", roster.Number(r.Points()), r.MaxScore)
 	if r.ByHand {
 		text += " " + r.Note
 	}
@@ -54,8 +54,8 @@ func (r Report) junitAdjustment(class string) junitCase {
 func (r Report) classroomAdjustment(name string) classroomTest {
 	whole := math.Round(r.Points())
 	test := classroomTest{Name: name + ": " + adjustmentName, Status: "pass", Score: int(whole) - r.checked(), Message: r.adjustment(), File: r.Submission}
-	if class.Number(whole) != class.Number(r.Points()) {
-		test.Message += fmt.Sprintf(" They are rounded to %s here, because this format has only whole points.", class.Number(whole))
+	if roster.Number(whole) != roster.Number(r.Points()) {
+		test.Message += fmt.Sprintf(" They are rounded to %s here, because this format has only whole points.", roster.Number(whole))
 	}
 	if !r.Full() {
 		test.Status = "fail"
@@ -65,5 +65,5 @@ func (r Report) classroomAdjustment(name string) classroomTest {
 
 // result states the points, and what lateness has made of them.
 func (r Report) result() string {
-	return fmt.Sprintf("%s of %d points.%s", class.Number(r.raw()), r.MaxScore, r.lateness())
+	return fmt.Sprintf("%s of %d points.%s", roster.Number(r.raw()), r.MaxScore, r.lateness())
 }

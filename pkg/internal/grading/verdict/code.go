@@ -1,4 +1,4 @@
-package grade
+package verdict
 
 import (
 	"slices"
@@ -7,7 +7,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/grading/similar"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
-	"github.com/faultline-go/faultline/pkg/lab/recognise"
 )
 
 // Code is the code cells of a notebook, without those that check, for comparing
@@ -20,7 +19,7 @@ func Code(n *notebook.Notebook) (cells []similar.Cell) {
 		}
 	}
 	for i, c := range n.CodeCells() {
-		if !strings.HasPrefix(c.Source, "%%") || !recognise.HasCheck(c.Source) {
+		if !strings.HasPrefix(c.Source, "%%") || !notebook.HasCheck(c.Source) {
 			cells = append(cells, similar.Cell{Number: numbers[i], Text: c.Source})
 		}
 	}

@@ -1,4 +1,4 @@
-package grade
+package verdict
 
 import (
 	"archive/zip"
@@ -21,7 +21,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
 	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
 	"github.com/faultline-go/faultline/pkg/internal/text/saved"
-	"github.com/faultline-go/faultline/pkg/lab/recognise"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 const extension = ".ipynb"
@@ -38,8 +38,8 @@ type Class struct {
 	Exercises []*exercise.Exercise
 	// Only is the one that is graded; other notebooks are left out.
 	Only *exercise.Exercise
-	List *class.List
-	Late class.Late
+	List *roster.List
+	Late roster.Late
 }
 
 // Collect finds the notebooks at the paths and, where a path is a folder or a
@@ -68,12 +68,12 @@ func (c Class) Collect(ctx context.Context, paths []string) ([]Submission, error
 		}
 		found = append(found, here...)
 	}
-	files := make([]class.File, len(found))
+	files := make([]roster.File, len(found))
 	for i, f := range found {
 		found[i].Exercise = c.exerciseOf(f)
 		files[i] = found[i].File
 	}
-	for i, origin := range class.Students(files, c.List) {
+	for i, origin := range roster.Students(files, c.List) {
 		s := Submission{Path: found[i].path, Name: sandbox.Shown(found[i].path), Student: sandbox.Shown(cmp.Or(origin.Who.ID, origin.Student)),
 			Who: origin.Who, Origin: origin, Repository: found[i].clone}
 		found[i].submission = s
@@ -133,7 +133,7 @@ func (c Class) exerciseOf(f finding) string {
 
 // finding is a file, or a folder without files, where submissions are.
 type finding struct {
-	class.File
+	roster.File
 	path    string
 	problem string // why it cannot be graded, if it is not just Beside
 	empty   bool   // a folder without files
@@ -146,7 +146,7 @@ type finding struct {
 func (f finding) isNotebook() bool { return !f.Beside && f.problem == "" }
 
 // mayHoldWork reports whether a file is a notebook, an archive, a backup or an exported script.
-func (f finding) mayHoldWork() bool { return !f.Beside || recognise.Kind(textOf(f.path)) != "" }
+func (f finding) mayHoldWork() bool { return !f.Beside || notebook.FileKind(textOf(f.path)) != "" }
 
 // look finds what is at a path. If several were given, its own name may be a
 // student's.
@@ -163,7 +163,7 @@ func look(ctx context.Context, path string, several bool) ([]finding, error) {
 		return nil, err
 	}
 	if info == nil || !info.IsDir() && !isZip(path) {
-		return []finding{{path: path, given: true, File: class.File{Parts: []string{stem(path)}, Above: filepath.Base(filepath.Dir(whole))}}}, nil
+		return []finding{{path: path, given: true, File: roster.File{Parts: []string{stem(path)}, Above: filepath.Base(filepath.Dir(whole))}}}, nil
 	}
 	above := filepath.Base(whole)
 	if isZip(path) {
@@ -225,7 +225,7 @@ func inFolder(ctx context.Context, root string, keep func(finding)) error {
 			}
 			inside, err := os.ReadDir(path)
 			if err == nil && !top && !slices.ContainsFunc(inside, func(e fs.DirEntry) bool { return !hidden(e.Name()) }) {
-				add(finding{path: path, File: class.File{Beside: true}, empty: true})
+				add(finding{path: path, File: roster.File{Beside: true}, empty: true})
 			}
 		case isZip(path) && !entry.Type().IsRegular():
 			add(finding{path: path, problem: "it is not a plain file: a submission must be one"})

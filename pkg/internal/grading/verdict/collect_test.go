@@ -1,4 +1,4 @@
-package grade
+package verdict
 
 import (
 	"archive/zip"
@@ -131,13 +131,13 @@ func TestNothingIsLostOrMixedUp(t *testing.T) {
 		return `{"nbformat": 4, "nbformat_minor": 4, "cells": [], "metadata": {"faultline": {"exercise": "` + name + `"}}}`
 	}
 	const clock, bank = "04b-lamport-clock", "03a-exactly-once"
-	list, err := class.ReadList([]byte("login,name\nlee,Sam Lee\nklee,Kim Lee-Park\n"))
+	list, err := roster.ReadList([]byte("login,name\nlee,Sam Lee\nklee,Kim Lee-Park\n"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, x := range []struct {
 		files map[string]string
-		list  *class.List
+		list  *roster.List
 		want  string
 	}{
 		{map[string]string{"anna/bank.ipynb": of(bank), "anna/lamport.ipynb": of(clock), "ben/once.ipynb": of(bank)}, nil,

@@ -1,12 +1,10 @@
-// Package grade goes from a notebook to a verdict. [Collect] finds the
+// Package verdict goes from a notebook to a verdict. [Collect] finds the
 // submissions below the given paths, and [Grader.Grade] judges each: it
 // extracts the student's declarations ([Extract]), builds them for the
 // sandbox, lets the exercise's own checks judge them in a child process, and
 // gives a [Report]. Nothing that a notebook says about its own checks, points
 // or outputs counts.
-//
-// This package is part of Faultline's tooling and is not meant to be imported.
-package grade
+package verdict
 
 import (
 	"context"

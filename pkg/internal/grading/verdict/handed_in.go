@@ -1,4 +1,4 @@
-package grade
+package verdict
 
 import (
 	"cmp"
@@ -12,7 +12,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
-	"github.com/faultline-go/faultline/pkg/lab/recognise"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 // handedIn returns the submissions among the files, in their order:
@@ -131,7 +131,7 @@ func instead(part, own []finding) []Submission {
 		if more := len(names) - mostFiles; more > 0 {
 			s.Problem += fmt.Sprintf(" and %d more", more)
 		}
-		if err := recognise.WrongFile(textOf(s.Path)); err != nil {
+		if err := notebook.WrongFile(textOf(s.Path)); err != nil {
 			s.Problem = s.Name + ": " + err.Error()
 		}
 	case len(part) == len(own):

@@ -1,4 +1,4 @@
-package grade
+package verdict
 
 import (
 	"cmp"
@@ -27,13 +27,13 @@ func (c Class) charge(r *Report) {
 	if !r.Judged() || r.Exercise == "" {
 		return
 	}
-	when := grading.When{Evidence: grading.Exact, At: r.HandedIn, Source: "according to " + cmp.Or(r.Clock, byList)}
+	when := rules.When{Evidence: rules.Exact, At: r.HandedIn, Source: "according to " + cmp.Or(r.Clock, byList)}
 	if r.markedLate() {
-		when = grading.When{Evidence: grading.MarkedLate, Source: canvas}
+		when = rules.When{Evidence: rules.MarkedLate, Source: canvas}
 	}
-	rules := grading.Rules{PercentPerDay: c.Late.Percent, Extensions: []grading.Extension{{Student: r.Student, Until: r.Due}},
-		Exercises: []grading.Exercise{{Name: r.Exercise, Points: float64(r.MaxScore), Deadline: c.Late.Deadline(r.Exercise)}}}
-	result := grading.Grades(rules, []grading.Attempt{{Student: r.Student, Exercise: r.Exercise, When: when}})[0].Results[0]
+	policy := rules.Rules{PercentPerDay: c.Late.Percent, Extensions: []rules.Extension{{Student: r.Student, Until: r.Due}},
+		Exercises: []rules.Exercise{{Name: r.Exercise, Points: float64(r.MaxScore), Deadline: c.Late.Deadline(r.Exercise)}}}
+	result := rules.Grades(policy, []rules.Attempt{{Student: r.Student, Exercise: r.Exercise, When: when}})[0].Results[0]
 	if r.Penalty = result.Penalty; r.Penalty > 0 {
 		r.Lateness = result.Lateness
 	} else {
@@ -42,7 +42,7 @@ func (c Class) charge(r *Report) {
 }
 
 // due returns a student's deadline for an exercise, or the zero time if it has none.
-func (c Class) due(exercise string, who class.Student) time.Time {
+func (c Class) due(exercise string, who roster.Student) time.Time {
 	usual := c.Late.Deadline(exercise)
 	if !usual.IsZero() && who.Due.After(usual) {
 		return who.Due

@@ -1,4 +1,4 @@
-package grade
+package verdict
 
 import (
 	"fmt"
@@ -50,7 +50,7 @@ type Report struct {
 	// about it. Score and Penalty are then not a grade.
 	Unknown string `json:"unknown,omitempty"`
 	// Lack is set if many grades are unknown for the same reason. It is for Faultline's own use.
-	Lack grading.Lack `json:"-"`
+	Lack rules.Lack `json:"-"`
 	// Stopped reports that a limit of time or memory has ended a check.
 	Stopped bool `json:"-"`
 
@@ -130,7 +130,7 @@ func (r Report) lateness() string {
 	if r.Penalty == 0 {
 		return ""
 	}
-	return strings.TrimRight(fmt.Sprintf(" It was late, so %s points count. %s", class.Number(r.Points()), r.Lateness), " ")
+	return strings.TrimRight(fmt.Sprintf(" It was late, so %s points count. %s", roster.Number(r.Points()), r.Lateness), " ")
 }
 
 // Full says whether every point was earned.

@@ -1,4 +1,4 @@
-package grade
+package verdict
 
 import (
 	"cmp"
@@ -96,11 +96,11 @@ func WriteCSV(w io.Writer, reports []Report) error {
 	for _, r := range Best(reports) {
 		raw, penalty, score := "", "", ""
 		if r.Judged() {
-			raw, penalty, score = class.Number(r.raw()), class.Number(r.Penalty), class.Number(r.Points())
+			raw, penalty, score = roster.Number(r.raw()), roster.Number(r.Penalty), roster.Number(r.Points())
 		}
 		who := r.From.Who
-		rows = append(rows, []string{r.Exercise, moment(r.Due), moment(r.HandedIn), class.Plain(r.Student), class.Plain(who.Last), class.Plain(who.First), class.Plain(who.Email),
-			raw, penalty, score, class.Number(float64(r.MaxScore)), class.Plain(r.Submission), class.Plain(r.problem()), r.Clock})
+		rows = append(rows, []string{r.Exercise, moment(r.Due), moment(r.HandedIn), roster.Plain(r.Student), roster.Plain(who.Last), roster.Plain(who.First), roster.Plain(who.Email),
+			raw, penalty, score, roster.Number(float64(r.MaxScore)), roster.Plain(r.Submission), roster.Plain(r.problem()), r.Clock})
 	}
 	return out.WriteAll(rows)
 }
@@ -136,34 +136,34 @@ func (c Class) WriteTable(w io.Writer, reports []Report) error {
 				students = append(students, r.Student)
 			}
 		}
-		list = class.Of(students)
+		list = roster.Of(students)
 	}
-	entries := map[[2]string]grading.Entry{}
+	entries := map[[2]string]rules.Entry{}
 	for _, r := range reports {
 		entries[[2]string{r.Student, r.Exercise}] = r.Entry()
 	}
-	var columns []class.Column
+	var columns []roster.Column
 	for _, e := range c.exercises(reports) {
-		columns = append(columns, class.Column{Exercise: e.Name, Most: e.Max()})
+		columns = append(columns, roster.Column{Exercise: e.Name, Most: e.Max()})
 	}
-	return list.FillGrades(w, columns, func(student, column int) grading.Entry {
+	return list.FillGrades(w, columns, func(student, column int) rules.Entry {
 		return entries[[2]string{list.Students[student].ID, columns[column].Exercise}]
 	})
 }
 
 // Entry returns the report as a table shows it. It is for Faultline's own use.
-func (r Report) Entry() grading.Entry {
+func (r Report) Entry() rules.Entry {
 	switch {
 	case r.Unknown != "":
-		return grading.Entry{State: grading.Unknown}
+		return rules.Entry{State: rules.Unknown}
 	case r.Excused:
-		return grading.Entry{State: grading.Excused}
+		return rules.Entry{State: rules.Excused}
 	case !r.Judged():
-		return grading.Entry{State: grading.Pending}
+		return rules.Entry{State: rules.Pending}
 	case r.Submission == "" && !r.ByHand:
-		return grading.Entry{State: grading.Missing}
+		return rules.Entry{State: rules.Missing}
 	}
-	return grading.Entry{State: grading.Earned, Points: r.Points()}
+	return rules.Entry{State: rules.Earned, Points: r.Points()}
 }
 
 // Strangers are those who handed in and are not on the class's list.

@@ -1,4 +1,4 @@
-package grade
+package verdict
 
 import (
 	"bytes"
@@ -31,7 +31,7 @@ func written(t *testing.T, err error, b *bytes.Buffer) []string {
 
 func TestCSV(t *testing.T) {
 	due := time.Date(2026, 11, 3, 12, 0, 0, 0, time.Local)
-	c := Class{Exercises: known, Late: class.Late{Percent: 10, Deadlines: map[string]time.Time{"": due}}}
+	c := Class{Exercises: known, Late: roster.Late{Percent: 10, Deadlines: map[string]time.Time{"": due}}}
 	checks := []Check{{Name: "perfect", Points: 100}}
 	e := known[0].Name
 	reports := c.Complete([]Report{
@@ -61,7 +61,7 @@ func TestCSV(t *testing.T) {
 
 // TestEverybodyHasARow: also who is only on the list, and who cannot be found there.
 func TestEverybodyHasARow(t *testing.T) {
-	list, err := class.ReadList([]byte("ID,Surname,First name,E-Mail\n7,Müller,Anna,anna@example.org\n8,Ax,Ben,\n"))
+	list, err := roster.ReadList([]byte("ID,Surname,First name,E-Mail\n7,Müller,Anna,anna@example.org\n8,Ax,Ben,\n"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,4 +1,4 @@
-package grade
+package verdict
 
 import (
 	"cmp"
@@ -16,7 +16,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
 	"github.com/faultline-go/faultline/pkg/internal/text/saved"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
-	"github.com/faultline-go/faultline/pkg/lab/recognise"
 )
 
 // MaxSize is how large a submission may be without its outputs, in bytes.
@@ -29,8 +28,8 @@ type Submission struct {
 	// Student is who handed it in, by one name in all submissions.
 	Student string
 	// Who is the same as the class's list has it, and Origin as the path has it.
-	Who    class.Student
-	Origin class.Origin
+	Who    roster.Student
+	Origin roster.Origin
 	// As is the name of the exercise that a notebook is taken for that names none, or for
 	// which another kind of file stands in.
 	As string
@@ -59,7 +58,7 @@ func (s Submission) read() (*notebook.Notebook, time.Time, error) {
 	}
 	data, at, err := content(s.Path)
 	if s.Revision != "" {
-		data, err = class.Revision{Name: s.Revision}.Content(s.Repository, maxFile)
+		data, err = roster.Revision{Name: s.Revision}.Content(s.Repository, maxFile)
 	}
 	if err != nil {
 		return nil, at, fmt.Errorf("%s: %w", s.Name, err)
@@ -67,7 +66,7 @@ func (s Submission) read() (*notebook.Notebook, time.Time, error) {
 	n, err := parse(data)
 	if err != nil {
 		text, _ := saved.Text(data)
-		return nil, at, fmt.Errorf("%s: %w", s.Name, cmp.Or(recognise.WrongFile(text), err))
+		return nil, at, fmt.Errorf("%s: %w", s.Name, cmp.Or(notebook.WrongFile(text), err))
 	}
 	return n, at, nil
 }
@@ -143,7 +142,7 @@ func (s Submission) handedIn(at time.Time) (time.Time, string) {
 	case s.Origin.System != "":
 		return s.Origin.Time, s.Origin.System
 	case s.Repository != "":
-		return class.Committed(s.Repository, s.Path), byGit
+		return roster.Committed(s.Repository, s.Path), byGit
 	case at.IsZero():
 		return at, ""
 	}
@@ -175,16 +174,16 @@ func identify(n *notebook.Notebook, path string, exercises []*exercise.Exercise)
 	for _, c := range n.Cells {
 		sources = append(sources, c.Source)
 	}
-	if e, err := exercise.Find(exercises, recognise.Exercise(sources)); err == nil {
+	if e, err := exercise.Find(exercises, notebook.ExerciseOf(sources)); err == nil {
 		return e, nil
 	}
 	if e := named(path, exercises); e != nil {
 		return e, nil
 	}
-	if e, err := exercise.Find(exercises, recognise.Authored(sources)); err == nil {
+	if e, err := exercise.Find(exercises, notebook.Authored(sources)); err == nil {
 		return e, nil
 	}
-	if recognise.IsLesson(strings.Join(sources, "\n")) {
+	if notebook.IsLesson(strings.Join(sources, "\n")) {
 		return nil, fmt.Errorf("%s: %w, and seems to be a lesson: the file to hand in is in the folder exercises", path, errNameless)
 	}
 	return nil, fmt.Errorf("%s: %w: begin the file's name with the exercise's, such as %s, or use grade --exercise", path, errNameless, exercises[0].Name)

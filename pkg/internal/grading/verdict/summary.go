@@ -1,4 +1,4 @@
-package grade
+package verdict
 
 import (
 	"cmp"
@@ -19,7 +19,7 @@ func WriteSummary(w io.Writer, reports []Report) error {
 	var notes, absent strings.Builder
 	for _, r := range reports {
 		if r.Submission == "" {
-			if missing++; r.Unknown != "" || r.Excused || grading.IsOwnCode(r.Exercise) {
+			if missing++; r.Unknown != "" || r.Excused || rules.IsOwnCode(r.Exercise) {
 				continue
 			}
 			if absent.Len() == 0 {

@@ -1,4 +1,4 @@
-package grade
+package verdict
 
 import (
 	"cmp"
@@ -11,7 +11,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/text/saved"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
-	"github.com/faultline-go/faultline/pkg/lab/recognise"
 )
 
 // wrongFile describes a file that is not an exercise's notebook.
@@ -37,15 +36,15 @@ func (c Class) examine(f finding) wrongFile {
 		name(cmp.Or(named(f.path, c.Exercises), withTopic(stem(f.path), c.Exercises)))
 	}
 	text := textOf(f.path)
-	if kind := recognise.Kind(text); kind != "" {
+	if kind := notebook.FileKind(text); kind != "" {
 		w.kind, w.hasWork = kind, true
 	}
-	inside, isBackup := recognise.Backup(text)
+	inside, isBackup := notebook.BackupPaths(text)
 	for _, path := range inside {
 		name(named(path, c.Exercises))
 	}
 	if !isBackup && !strings.EqualFold(filepath.Ext(f.path), ".md") { // a README may quote a check
-		name(withPackage(recognise.CheckedPackage(text), c.Exercises))
+		name(withPackage(notebook.CheckedPackage(text), c.Exercises))
 	}
 	return w
 }
@@ -57,7 +56,7 @@ func (c Class) examineScratch(n *notebook.Notebook) wrongFile {
 	for _, cell := range n.Cells {
 		text.WriteString(cell.Source + "\n")
 	}
-	if recognise.IsLesson(text.String()) {
+	if notebook.IsLesson(text.String()) {
 		return w
 	}
 	lacks := func(name string) bool {
@@ -75,7 +74,7 @@ func (c Class) examineScratch(n *notebook.Notebook) wrongFile {
 func (w wrongFile) inPlaceOf(e *exercise.Exercise, f finding) Submission {
 	s := f.submission
 	s.As = e.Name
-	s.Problem = s.Name + ": " + cmp.Or(f.problem, recognise.Instead(w.kind, e.Name+extension).Error())
+	s.Problem = s.Name + ": " + cmp.Or(f.problem, notebook.Instead(w.kind, e.Name+extension).Error())
 	return s
 }
 

@@ -2,8 +2,6 @@
 // by pkg/lab/program, as in the lab. This package adds the commands that need no
 // shell, and leaves compiling and running to a [Machine]. It is ordinary Go; the
 // folder wasm connects it to a browser.
-//
-// This package is part of Faultline's tooling and is not meant to be imported.
 package kernel
 
 import (

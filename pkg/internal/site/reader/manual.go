@@ -9,7 +9,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/course/manual"
+	"github.com/faultline-go/faultline/pkg/internal/course/handout"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
@@ -18,17 +18,17 @@ var picturePattern = regexp.MustCompile(`<img src="([^":]*)"`)
 // readManual reads the part of the manual that a class gets. It must follow readQuiz.
 func (w *writer) readManual() (err error) {
 	if !w.RootOnly {
-		w.manual, err = manual.ForClass(os.DirFS(w.Home.Root), func(path string) bool { return w.address(path) != "" })
+		w.manual, err = handout.Manual(os.DirFS(w.Home.Root), func(path string) bool { return w.address(path) != "" })
 	}
 	return err
 }
 
 // manualName returns the name of a file of the manual, relative to the lessons' pages.
-func manualName(f manual.File) string {
+func manualName(f handout.ManualFile) string {
 	switch {
 	case f.Title == "":
 		return f.Path
-	case f.Path == manual.Index:
+	case f.Path == handout.ManualIndex:
 		return "manual.html"
 	}
 	return "manual" + strings.ReplaceAll(strings.TrimSuffix(strings.TrimPrefix(f.Path, "docs"), ".md"), "/", "-") + ".html"
@@ -50,8 +50,8 @@ func (w *writer) writeManual() error {
 	return nil
 }
 
-func (w *writer) writeManualPage(f manual.File) error {
-	text := &prose{link: w.link, folder: path.Dir(f.Path), anchor: manual.Anchor}
+func (w *writer) writeManualPage(f handout.ManualFile) error {
+	text := &prose{link: w.link, folder: path.Dir(f.Path), anchor: handout.Anchor}
 	body := text.render(&notebook.Cell{Source: string(f.Data)}, "")
 	body = replace(picturePattern, body, func(match []string) string {
 		name, _ := url.PathUnescape(html.UnescapeString(match[1])) // Markdown's renderer has escaped it
@@ -61,7 +61,7 @@ func (w *writer) writeManualPage(f manual.File) error {
 	if len(text.headings) > 0 {
 		title = text.headings[0].Text
 	}
-	if f.Path != manual.Index {
+	if f.Path != handout.ManualIndex {
 		page := lesson{Title: title, Page: w.link(f.Path)}
 		page.addSections(body)
 		for _, s := range page.sections {
@@ -70,6 +70,6 @@ func (w *writer) writeManualPage(f manual.File) error {
 		}
 	}
 	return w.writePage(folder+"/"+manualName(f), "manual.html", map[string]any{
-		"Title": title, "Body": template.HTML(body), "Contents": contents(text.headings, false), "IsIndex": f.Path == manual.Index,
+		"Title": title, "Body": template.HTML(body), "Contents": contents(text.headings, false), "IsIndex": f.Path == handout.ManualIndex,
 	})
 }

@@ -20,7 +20,6 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/course/handout"
-	"github.com/faultline-go/faultline/pkg/internal/course/manual"
 	"github.com/faultline-go/faultline/pkg/internal/source/notices"
 	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 )
@@ -81,7 +80,7 @@ type writer struct {
 	questions []question // of the practice quiz, if it has a page
 	quizFile  []byte
 
-	manual         []manual.File
+	manual         []handout.ManualFile
 	manualSections []section // its text, once its pages are written
 }
 
@@ -111,7 +110,7 @@ func WritePages(ctx context.Context, dir string, site Site) (err error) {
 	if err := w.readManual(); err != nil {
 		return err
 	}
-	w.common = common{Tour: w.address(tourPath), Glossary: w.address(glossaryPath), Manual: w.address(manual.Index), Search: !site.RootOnly}
+	w.common = common{Tour: w.address(tourPath), Glossary: w.address(glossaryPath), Manual: w.address(handout.ManualIndex), Search: !site.RootOnly}
 	if site.Address != "" {
 		w.common.Address = strings.TrimSuffix(site.Address, "/") + "/"
 	}

@@ -16,7 +16,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"github.com/faultline-go/faultline/pkg/internal/site/offline"
+	"github.com/faultline-go/faultline/pkg/internal/site"
 )
 
 const (
@@ -81,7 +81,7 @@ func publishWithoutGo(t *testing.T) *publication {
 // release makes the files as they are now a version of the site.
 func (p *publication) release() {
 	p.t.Helper()
-	if err := offline.Write("../../../..", p.dir); err != nil {
+	if err := site.WriteOffline("../../../..", p.dir); err != nil {
 		p.t.Fatal(err)
 	}
 }

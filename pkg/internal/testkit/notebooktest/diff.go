@@ -1,7 +1,5 @@
 // Package notebooktest executes the committed notebooks, beside and apart from
 // the tests of what executes them.
-//
-// This package is part of Faultline's tooling and is not meant to be imported.
 package notebooktest
 
 import (

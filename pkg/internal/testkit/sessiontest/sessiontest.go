@@ -10,8 +10,6 @@
 // Where the page differs, a run says how: page=refuses, with a sentence that names
 // the lab, or page=placeless, the same error without the lines that led to it. A run
 // marked anywhere may have other such lines, or none, in both kernels.
-//
-// This package is part of Faultline's tooling and is not meant to be imported.
 package sessiontest
 
 import (

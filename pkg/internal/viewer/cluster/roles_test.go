@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/viewer/figure"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/palette"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -56,7 +56,7 @@ func TestAStillShowsRolesAndThePicture(t *testing.T) {
 		if shown := strings.Contains(still, label); shown != (len(label) < maxPictureBytes) {
 			t.Errorf("a picture of %d bytes is shown: %v", len(label), shown)
 		}
-		for _, f := range []figure.Figure{{Byzantine: true}, {Crashed: true}} {
+		for _, f := range []palette.Figure{{Byzantine: true}, {Crashed: true}} {
 			if parts := f.Parts(); strings.Count(still, parts[len(parts)-1].Path) != 1 {
 				t.Errorf("the still does not have exactly one %+v", f)
 			}

@@ -10,7 +10,7 @@ import (
 	"unicode"
 
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster/fields"
-	"github.com/faultline-go/faultline/pkg/internal/viewer/figure"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/palette"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -34,9 +34,9 @@ func (r *Recording) Still() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, `<svg xmlns="http://www.w3.org/2000/svg" width="%g" height="%.0f" viewBox="-10 -34 %g %g" role="img" font-family="Liberation Sans, Arial, sans-serif">`, width, height*width/stillWidth, stillWidth, height)
 	fmt.Fprintf(&b, `<title>%s</title><path d='M-10-34h%gv%gH-10' fill='#fff'/>`, xmlText(r.Summary(), 600), stillWidth, height)
-	fmt.Fprintf(&b, `<path d='M-10-4h580v350H-10' fill='%s'/>`, figure.Sea)
+	fmt.Fprintf(&b, `<path d='M-10-4h580v350H-10' fill='%s'/>`, palette.Sea)
 	b.WriteString(`<path d='M40 4h480q40 0 40 40v254q0 40-40 40H40q-40 0-40-40V44Q0 4 40 4' fill='#eef3dc' stroke='#f1dda4' stroke-width='6'/>`)
-	fmt.Fprintf(&b, `<g text-anchor='middle' font-size='16' fill='%s'><text x='280' y='-13' font-weight='bold'>%s</text>`, figure.Ink, xmlText(r.Title, 64))
+	fmt.Fprintf(&b, `<g text-anchor='middle' font-size='16' fill='%s'><text x='280' y='-13' font-weight='bold'>%s</text>`, palette.Ink, xmlText(r.Title, 64))
 	states, cuts := r.opening()
 	r.stillLinks(&b, cuts)
 	r.stillMessages(&b)
@@ -79,7 +79,7 @@ func (r *Recording) stillLinks(b *strings.Builder, cuts [][2]sim.ID) {
 	}
 	fmt.Fprintf(b, `<g fill='none' stroke='#bfc6ba' stroke-width='2'><path d='%s'/>`, whole)
 	if broken != "" {
-		fmt.Fprintf(b, `<path d='%s' stroke-dasharray='4 6'/><path d='%s' stroke='%s' stroke-width='7'/><path d='%[2]s' stroke='#fff' stroke-width='4'/>`, broken, cracks, figure.Ink)
+		fmt.Fprintf(b, `<path d='%s' stroke-dasharray='4 6'/><path d='%s' stroke='%s' stroke-width='7'/><path d='%[2]s' stroke='#fff' stroke-width='4'/>`, broken, cracks, palette.Ink)
 	}
 	b.WriteString("</g>")
 }
@@ -98,7 +98,7 @@ func (r *Recording) stillMessages(b *strings.Builder) {
 
 func (r *Recording) stillProcess(b *strings.Builder, p Process, s State) {
 	status := r.Texts[*cmp.Or(s.Status, new(Text))]
-	f := figure.Figure{Name: p.Name, Kind: r.Figure, Byzantine: p.Byzantine, Crashed: s.Life == "down"}
+	f := palette.Figure{Name: p.Name, Kind: r.Figure, Byzantine: p.Byzantine, Crashed: s.Life == "down"}
 	if p.Client {
 		f.Kind = "person"
 	}

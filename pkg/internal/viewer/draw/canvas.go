@@ -2,8 +2,6 @@
 // widths, and the form in which both are written as SVG. Start with [Canvas].
 //
 // It depends on little, since each cell of a notebook that shows a chart links it.
-//
-// This package is part of Faultline's tooling and is not meant to be imported.
 package draw
 
 import (

@@ -1,6 +1,4 @@
-// Package figure holds the servers and people of still pictures. They follow the drawings
-// in pkg/internal/viewer/web/src/components/scene, without the details that would enlarge every notebook.
-package figure
+package palette
 
 import (
 	"cmp"

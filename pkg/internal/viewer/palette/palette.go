@@ -4,6 +4,9 @@
 // Every colour is dark enough for text: its contrast is at least 4.5:1 on white
 // and on the diagrams' grey bands, also after the dark theme has inverted both.
 // The shape is the second cue, for readers who cannot tell the colours apart.
+//
+// The package also holds the servers and people of still pictures ([Figure]). They follow the
+// drawings in web/src/components/scene, without the details that would enlarge every notebook.
 package palette
 
 import (

@@ -1,7 +1,5 @@
 // Package web writes pages that show Faultline's pictures and need no other file.
 // Start with [Page]. The folder src holds the sources of the whole front end.
-//
-// This package is part of Faultline's tooling and is not meant to be imported.
 package web
 
 import "embed"

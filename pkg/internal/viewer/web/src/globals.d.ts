@@ -39,7 +39,7 @@ declare class Go {
   _resume(): void;
 }
 
-/** One version of a site, as pkg/internal/site/offline describes it. */
+/** One version of a site, as pkg/internal/site/offline.go describes it. */
 interface Manifest {
   version: string;
   bytes: number;

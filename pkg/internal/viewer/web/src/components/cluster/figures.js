@@ -11,7 +11,7 @@ import { textWidth } from "./widgets.js";
 /** @import { Run } from "./run.js" */
 /** @typedef {{ name: string, kind?: string, mood: string, colour: string, leads: boolean, crashed: boolean }} Look */
 
-/** The people of the lessons look like those of the tour. pkg/internal/viewer/figure has the same names. */
+/** The people of the lessons look like those of the tour. pkg/internal/viewer/palette has the same names. */
 const characters = Object.entries({ Alice: "ann", Bob: "ben", Carol: "cleo", Dave: "dan" });
 const palette = new Palette();
 

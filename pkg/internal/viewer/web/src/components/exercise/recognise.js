@@ -1,5 +1,5 @@
 // Tells from a notebook's text which exercise it is, because tools remove metadata.
-// This file is the twin of pkg/lab/recognise.
+// This file is the twin of pkg/lab/notebook/recognise.go.
 
 // In a class that gives the exercise other points, the call of Check is the argument of Exercise.OutOf.
 const card = String.raw`^nb\.Card\((?:\w+\.Exercise\.OutOf\(\d+,\s*)?`;

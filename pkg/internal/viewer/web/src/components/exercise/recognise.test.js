@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { recognise } from "./recognise.js";
 
 const cases = JSON.parse(
-  readFileSync(new URL("../../../../../../lab/recognise/testdata/notebooks.json", import.meta.url), "utf8"),
+  readFileSync(new URL("../../../../../../lab/notebook/testdata/notebooks.json", import.meta.url), "utf8"),
 );
 
 for (const { name, sources, want } of cases) test(name, () => assert.equal(recognise(sources, "mine.ipynb"), want));

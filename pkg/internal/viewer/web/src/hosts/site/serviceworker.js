@@ -2,7 +2,7 @@
 // It keeps one whole, verified version of the site, so that the page opens without a
 // network. A newer version takes over when the page asks for it (updates.js), or
 // when all tabs are closed.
-// pkg/internal/site/offline writes the manifest above this text.
+// pkg/internal/site/offline.go writes the manifest above this text.
 
 const worker = /** @type {ServiceWorkerScope} */ (/** @type {unknown} */ (globalThis));
 const { registration, site } = worker,

@@ -1,4 +1,4 @@
-package exam
+package quiz
 
 import (
 	"bytes"
@@ -8,15 +8,13 @@ import (
 	"image/png"
 	"strings"
 	"testing"
-
-	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
 )
 
 // The test reads the file by the paths that Moodle's importer uses.
 func TestMoodle(t *testing.T) {
-	z := quiz.PracticeQuiz()
+	z := PracticeQuiz()
 	var out bytes.Buffer
-	if err := WriteMoodle(&out, []quiz.Quiz{z, z}); err != nil {
+	if err := WriteMoodle(&out, []Quiz{z, z}); err != nil {
 		t.Fatal(err)
 	}
 	var file struct {
@@ -61,14 +59,14 @@ func TestMoodle(t *testing.T) {
 }
 
 func TestOnlyTheKeyHasTheAnswers(t *testing.T) {
-	quizzes := []quiz.Quiz{quiz.PracticeQuiz()}
+	quizzes := []Quiz{PracticeQuiz()}
 	var paper, key strings.Builder
 	if a, b := WritePaper(&paper, quizzes[0], 0), WriteKey(&key, quizzes); a != nil || b != nil {
 		t.Fatal(a, b)
 	}
 	asked, told := html.UnescapeString(paper.String()), html.UnescapeString(key.String())
 	for _, q := range quizzes[0].Questions {
-		if !strings.Contains(asked, quiz.Paragraphs(q.Text)[0]) || strings.Contains(asked, q.Explanation) ||
+		if !strings.Contains(asked, Paragraphs(q.Text)[0]) || strings.Contains(asked, q.Explanation) ||
 			!strings.Contains(told, q.Explanation) || !strings.Contains(told, "<b>"+q.Solution()+"</b>") {
 			t.Errorf("%s is not on the paper, or its answer is not only in the key", q.ID)
 		}

@@ -1,10 +1,8 @@
-// Package chartlibs lists the packages of gonum/plot and go-echarts that a cell
-// may use without an import, in the lab and in the web version.
-package chartlibs
+package layout
 
-// Packages are compiled in advance, together with everything that they import.
-// Packages whose names are already taken, such as draw and types, need an import.
-var Packages = []string{
+// ChartPackages are compiled in advance, together with everything that they import.
+// ChartPackages whose names are already taken, such as draw and types, need an import.
+var ChartPackages = []string{
 	"github.com/go-echarts/go-echarts/v2/charts",
 	"github.com/go-echarts/go-echarts/v2/components",
 	"github.com/go-echarts/go-echarts/v2/opts",
@@ -21,6 +19,6 @@ var Packages = []string{
 	"gonum.org/v1/plot/vg/vgtex",
 }
 
-// Tags is the flag with which the packages for cells are compiled. It leaves out
+// ChartTags is the flag with which the packages for cells are compiled. It leaves out
 // gonum's writers for formats that no notebook shows.
-const Tags = "-tags=minimal"
+const ChartTags = "-tags=minimal"
