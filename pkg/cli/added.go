@@ -13,7 +13,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/internal/grading/gradebook"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // addedExercises returns the numbers of the exercises that an earlier release did not have. A
@@ -31,7 +31,7 @@ func addedExercises() (numbers []string) {
 
 // hasOlderSite reports whether a version with other exercises has built a site here. Before the
 // first site, it records today's exercises, so that a new user is told nothing about an upgrade.
-func hasOlderSite(h jupyter.Home) bool {
+func hasOlderSite(h setup.Home) bool {
 	tools := filepath.Join(h.Dir(), "site") // every release keeps the browser's compiler there
 	record := filepath.Join(tools, "exercises")
 	today := strings.Join(addedExercises(), " ")

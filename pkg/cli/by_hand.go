@@ -13,7 +13,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/grading/coursefile"
 	"github.com/faultline-go/faultline/pkg/internal/grading/folder"
 	"github.com/faultline-go/faultline/pkg/internal/grading/report"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // handPath returns the file into which the instructor is to write points by hand, or "".
@@ -32,7 +32,7 @@ func (f gradeFlags) handPath(plan coursefile.Course) string {
 // readByHand reads the points by hand. They come from --by-hand, from the course file's table,
 // from the folder of --feedback, and from the files that earlier runs have used for these
 // submissions, so that no flag undoes an appeal by being given or left out.
-func (f gradeFlags) readByHand(h jupyter.Home, plan coursefile.Course, submissions []string, stderr io.Writer) (files []grading.HandFile, err error) {
+func (f gradeFlags) readByHand(h setup.Home, plan coursefile.Course, submissions []string, stderr io.Writer) (files []grading.HandFile, err error) {
 	if f.byHand == none || f.seed != 0 {
 		return nil, nil
 	}

@@ -13,7 +13,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/grading/coursefile"
 	"github.com/faultline-go/faultline/pkg/internal/grading/folder"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -27,7 +27,7 @@ func (o office) byHand(f gradeFlags, courseTable, submissions string) (points []
 			o.Fatal(err)
 		}
 	}
-	h, plan, paths := jupyter.Home{Root: o.dir}, coursefile.Course{ByHand: coursefile.Value{Text: courseTable}}, []string{o.path(submissions)}
+	h, plan, paths := setup.Home{Root: o.dir}, coursefile.Course{ByHand: coursefile.Value{Text: courseTable}}, []string{o.path(submissions)}
 	run, err := grading.Open(grading.Request{Exercises: gradable, Course: plan, WholeClass: true})
 	must(err)
 	var reports []verdict.Report

@@ -11,9 +11,9 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/lab/carry"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 	"github.com/faultline-go/faultline/pkg/lab/program"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // refreshCopies brings a notebook's copies of the project's earlier parts up to date with the
@@ -46,7 +46,7 @@ func restoreCopies(n *notebook.Notebook, folder string) bool {
 
 // saveCopies refreshes the copies in those of the course's own exercises that the paths name, or whose
 // folder they name. Any other notebook may be somebody else's, and is graded as it was handed in.
-func saveCopies(h jupyter.Home, paths []string, stderr io.Writer) error {
+func saveCopies(h setup.Home, paths []string, stderr io.Writer) error {
 	for _, e := range course.Exercises {
 		own := workOn(h, e).path
 		if !slices.ContainsFunc(paths, func(path string) bool { return isSameFile(path, own) || isSameFile(path, filepath.Dir(own)) }) {
@@ -60,7 +60,7 @@ func saveCopies(h jupyter.Home, paths []string, stderr io.Writer) error {
 }
 
 // saveCopiesIn refreshes the copies in one file, after making a backup of any code that this replaces.
-func saveCopiesIn(h jupyter.Home, path string, stderr io.Writer) error {
+func saveCopiesIn(h setup.Home, path string, stderr io.Writer) error {
 	n, err := notebook.Read(path)
 	if err != nil {
 		return nil // grading says what is wrong with the file
@@ -92,7 +92,7 @@ func saveCopiesIn(h jupyter.Home, path string, stderr io.Writer) error {
 }
 
 // backUpCopy saves a copy's code as the cells of a notebook, where the student can read it.
-func backUpCopy(h jupyter.Home, copied *carry.Copy) (note string, err error) {
+func backUpCopy(h setup.Home, copied *carry.Copy) (note string, err error) {
 	var n notebook.Notebook
 	for i, source := range copied.Cells {
 		if source != "" {

@@ -11,8 +11,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 const ownLedger, ownNode = "exercises/20a-ledger.ipynb", "exercises/20b-full-node.ipynb"
@@ -30,7 +30,7 @@ func copyNotebook(t *testing.T, from, to string) {
 
 func TestOnlyOwnNotebooksGetTheEarlierParts(t *testing.T) {
 	t.Chdir(changedClone(t, ""))
-	h, err := jupyter.FindHere()
+	h, err := setup.FindHere()
 	if err != nil {
 		t.Fatal(err)
 	}

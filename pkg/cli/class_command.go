@@ -17,7 +17,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
 	"github.com/faultline-go/faultline/pkg/internal/grading/coursefile"
 	"github.com/faultline-go/faultline/pkg/internal/grading/folder"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 func newClass() *cobra.Command {
@@ -83,7 +83,7 @@ func runClass(cmd *cobra.Command, dir folder.Folder, plan string) error {
 
 // liesInClone refuses a place among Faultline's own files, from where a class's secret and
 // grades could be handed out or published.
-func liesInClone(h jupyter.Home, dir folder.Folder) (bool, error) {
+func liesInClone(h setup.Home, dir folder.Folder) (bool, error) {
 	path, _ := filepath.Abs(dir.Path()) // findHome has reported a missing working directory
 	inside, err := filepath.Rel(folder.Absolute(h.Root), folder.Absolute(filepath.Join(folder.Absolute(filepath.Dir(path)), filepath.Base(path))))
 	if err != nil || !filepath.IsLocal(inside) {
@@ -97,7 +97,7 @@ func liesInClone(h jupyter.Home, dir folder.Folder) (bool, error) {
 	return true, nil
 }
 
-func createClass(out io.Writer, h jupyter.Home, dir folder.Folder, plan string) error {
+func createClass(out io.Writer, h setup.Home, dir folder.Folder, plan string) error {
 	warmUp, err := exercise.Find(gradable, "00c")
 	if err != nil {
 		return err

@@ -14,7 +14,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/grading/folder"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // sampleClass returns a new folder's sample, without the submission and the exercise that need the sandbox.
@@ -113,7 +113,7 @@ func TestClassStaysOutOfFaultlinesFiles(t *testing.T) {
 	o.write("pkg/sim/sim.go", "")
 	o.write("autumn/course.yaml", "")
 	for name, allowed := range map[string]bool{".": false, "pkg/autumn": false, "spring": true, "autumn/sample": true} {
-		if inside, err := liesInClone(jupyter.Home{Root: o.dir}, folder.Folder(o.path(name))); !inside || (err == nil) != allowed {
+		if inside, err := liesInClone(setup.Home{Root: o.dir}, folder.Folder(o.path(name))); !inside || (err == nil) != allowed {
 			t.Errorf("%s: inside is %v, and the error is %v", name, inside, err)
 		}
 	}

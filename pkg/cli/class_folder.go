@@ -30,8 +30,8 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
 	"github.com/faultline-go/faultline/pkg/internal/source/bundle"
 	"github.com/faultline-go/faultline/pkg/internal/system/convert"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 //go:embed class_readme.md
@@ -41,7 +41,7 @@ var classReadme string
 var classUpdateScript []byte
 
 // handOut writes or updates the folder of --students.
-func (f releaseFlags) handOut(cmd *cobra.Command, h jupyter.Home, here progress) error {
+func (f releaseFlags) handOut(cmd *cobra.Command, h setup.Home, here progress) error {
 	if !handout.Is(f.students) {
 		if err := release.Vacant(h.Root, f.students); err != nil {
 			return err
@@ -87,7 +87,7 @@ type handOutResult struct {
 
 // updateHandOut creates or updates the folder for the class of a course file.
 // Only the course file decides the exercises and their points.
-func updateHandOut(ctx context.Context, h jupyter.Home, dir string, plan coursefile.Course, own material.Material) (handOutResult, error) {
+func updateHandOut(ctx context.Context, h setup.Home, dir string, plan coursefile.Course, own material.Material) (handOutResult, error) {
 	points, err := withCoursePoints(progress{}, plan)
 	if err != nil {
 		return handOutResult{}, err
@@ -189,7 +189,7 @@ func (c classFolder) build(ctx context.Context, dir, previous string) (result ha
 		result.Notices.Note("%s", line)
 	}
 	for _, e := range unfinished {
-		if err := handout.Withdraw(dir, jupyter.Module, packageDir(e)); err != nil {
+		if err := handout.Withdraw(dir, setup.Module, packageDir(e)); err != nil {
 			return result, err
 		}
 	}
@@ -258,7 +258,7 @@ func (c classFolder) blank(e *exercise.Exercise) (data []byte, unfinished string
 
 // packageDir returns the folder of an exercise's package, relative to the clone.
 func packageDir(e *exercise.Exercise) string {
-	return strings.TrimPrefix(e.Package, jupyter.Module+"/")
+	return strings.TrimPrefix(e.Package, setup.Module+"/")
 }
 
 // addClassFiles adds the points, the script for updates and the class's README.

@@ -133,7 +133,7 @@ func TestRightVersionsAreCompared(t *testing.T) {
 // TestGradingLibrariesStayOutOfCells allows them only in packages for grading a class.
 func TestGradingLibrariesStayOutOfCells(t *testing.T) {
 	allowed := []string{"pkg/internal/grading/table", "pkg/internal/grading/coursefile", "pkg/internal/grading/gradebook",
-		"pkg/internal/grading/folder", "pkg/internal/grading", "pkg/internal/grading/people",
+		"pkg/internal/grading/folder", "pkg/internal/grading",
 		"pkg/internal/grading/roster", "pkg/internal/grading/report", "pkg/cli"}
 	for importer, imports := range importsOf(t) {
 		for _, path := range imports {

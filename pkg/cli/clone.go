@@ -9,13 +9,13 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
 	"github.com/faultline-go/faultline/pkg/internal/source/bundle"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // cloneHere returns the clone around the working directory, for a command that cannot
 // work without one.
-func cloneHere(command string) (jupyter.Home, error) {
-	h, err := jupyter.FindHere()
+func cloneHere(command string) (setup.Home, error) {
+	h, err := setup.FindHere()
 	if err != nil {
 		return h, noClone(command, "")
 	}
@@ -36,7 +36,7 @@ func noClone(command, root string) error {
 
 // howToClone says how to get a clone of the running version.
 func howToClone(root string) string {
-	command := "git clone https://" + jupyter.Module + " && cd faultline"
+	command := "git clone https://" + setup.Module + " && cd faultline"
 	if commit := bundle.Running(root).Commit; commit != "" {
 		command += fmt.Sprintf(" && git checkout %.12s", commit)
 	}

@@ -21,11 +21,11 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
 	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
-const realnetPackage = jupyter.Module + "/pkg/realnet"
+const realnetPackage = setup.Module + "/pkg/realnet"
 
 func clusterOfExercise(cmd *cobra.Command, args []string, role string, protocolNames []string) error {
 	h, err := findHome(cmd.Context(), cmd.ErrOrStderr())
@@ -122,7 +122,7 @@ func clusterProgram(w work, role string, nodes int, stderr io.Writer) ([][]byte,
 	}
 	declared, handled := messageTypes(file)
 	code := fmt.Appendf(source.Code, "\n//line cluster:1\nvar clusterDeclared, clusterHandled = []any{%s}, []any{%s}\n", zeroValues(declared), zeroValues(handled))
-	main := fmt.Appendf(nil, clusterMain, jupyter.Module, nodes, shape.Clients, role, cmp.Or(shape.ClientRole, role), w.Package)
+	main := fmt.Appendf(nil, clusterMain, setup.Module, nodes, shape.Clients, role, cmp.Or(shape.ClientRole, role), w.Package)
 	return [][]byte{code, main}, nil
 }
 

@@ -14,15 +14,15 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 	"github.com/faultline-go/faultline/pkg/nb"
 )
 
 const solutionOffer = "Compare your code with our solution in %s"
 
 // offerSolution names our solution once a student's own notebook has full marks, if the folder has it.
-func offerSolution(w io.Writer, h jupyter.Home, r verdict.Report) {
+func offerSolution(w io.Writer, h setup.Home, r verdict.Report) {
 	path := solutionOf(h, r.Exercise)
 	if !r.Full() || !isOwn(h, workPaths(h), r) || path == "" {
 		return
@@ -36,7 +36,7 @@ func offerSolution(w io.Writer, h jupyter.Home, r verdict.Report) {
 }
 
 // solutionOf returns the path of our solution in the course's folder, or "" if the folder has none.
-func solutionOf(h jupyter.Home, name string) string {
+func solutionOf(h setup.Home, name string) string {
 	path := filepath.Join(release.Solutions, name+release.NotebookFile)
 	if !isSolution(filepath.Join(h.Course(), path)) {
 		return ""

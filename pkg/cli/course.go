@@ -19,7 +19,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/grading/coursefile"
 	"github.com/faultline-go/faultline/pkg/internal/grading/material"
 	"github.com/faultline-go/faultline/pkg/internal/system/convert"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // none is the value of --course and --by-hand that turns the file off.
@@ -44,7 +44,7 @@ type classCourse struct {
 }
 
 // prepare makes the class's own exercises ready for a command that grades them or hands them out.
-func (c classCourse) prepare(ctx context.Context, h jupyter.Home, log io.Writer) material.Material {
+func (c classCourse) prepare(ctx context.Context, h setup.Home, log io.Writer) material.Material {
 	settings := material.Settings{CourseFile: c.plan.Path, Secret: c.plan.Secret, Shares: map[string]material.Share{}}
 	for _, e := range c.plan.Exercises {
 		settings.Shares[e.Name] = material.Share{Written: e.Written, Of: e.Points}
@@ -55,7 +55,7 @@ func (c classCourse) prepare(ctx context.Context, h jupyter.Home, log io.Writer)
 
 // findCourse reads the course file at a path. If the path is empty, it looks for one in the
 // working directory and in the course's folder. Without a file it returns the zero value.
-func findCourse(h jupyter.Home, path string) (classCourse, error) {
+func findCourse(h setup.Home, path string) (classCourse, error) {
 	for _, dir := range []string{".", h.Course()} {
 		if path != "" {
 			break
@@ -85,7 +85,7 @@ func findCourse(h jupyter.Home, path string) (classCourse, error) {
 // openCourse reads the course file for a command that grades or releases, and checks its
 // version. Until done is called, the process runs in the course's time zone, because
 // flags, worksheets and Blackboard's file names all have times without a zone.
-func openCourse(h jupyter.Home, path string, stderr io.Writer) (c classCourse, done func(), err error) {
+func openCourse(h setup.Home, path string, stderr io.Writer) (c classCourse, done func(), err error) {
 	if c, done, err = openCourseOfAnyVersion(h, path, stderr); err != nil || c.plan.Version.Text == "" {
 		return c, done, err
 	}
@@ -95,7 +95,7 @@ func openCourse(h jupyter.Home, path string, stderr io.Writer) (c classCourse, d
 	return c, done, nil
 }
 
-func openCourseOfAnyVersion(h jupyter.Home, path string, stderr io.Writer) (c classCourse, done func(), err error) {
+func openCourseOfAnyVersion(h setup.Home, path string, stderr io.Writer) (c classCourse, done func(), err error) {
 	done = func() {}
 	if c, err = findCourse(h, path); err != nil || c.plan.Path == "" {
 		return c, done, err
@@ -132,7 +132,7 @@ func chosenExercises(only []string, c coursefile.Course) []string {
 var errEmptySecret = errors.New("--secret is empty: give a word that students cannot guess")
 
 // gradableIn returns the exercises with the course file's points, or else with this folder's.
-func gradableIn(h jupyter.Home, c coursefile.Course) ([]*exercise.Exercise, error) {
+func gradableIn(h setup.Home, c coursefile.Course) ([]*exercise.Exercise, error) {
 	here, err := readProgress(h)
 	if err == nil {
 		here, err = withCoursePoints(here, c)

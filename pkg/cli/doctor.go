@@ -21,6 +21,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/program"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 func newDoctor() *cobra.Command {
@@ -34,7 +35,7 @@ func newDoctor() *cobra.Command {
 				return err
 			}
 			out, missing, exception := cmd.OutOrStdout(), 0, ""
-			show := func(f jupyter.Finding) {
+			show := func(f setup.Finding) {
 				mark := "ok     "
 				switch {
 				case !f.OK && f.Optional:
@@ -48,8 +49,8 @@ func newDoctor() *cobra.Command {
 					fmt.Fprintf(out, "         → %s\n", asTyped(f.Cure))
 				}
 			}
-			findings := jupyter.Examine(cmd.Context(), h)
-			if !slices.ContainsFunc(findings, func(f jupyter.Finding) bool { return !f.OK && !f.Optional }) {
+			findings := setup.Examine(cmd.Context(), h)
+			if !slices.ContainsFunc(findings, func(f setup.Finding) bool { return !f.OK && !f.Optional }) {
 				// The trials will run, and they read compiled packages.
 				if err := needMatchingGo(cmd.Context(), h.Root, cmd.ErrOrStderr()); err != nil {
 					return err
@@ -63,7 +64,7 @@ func newDoctor() *cobra.Command {
 					break
 				}
 				start := time.Now()
-				f := jupyter.Finding{Name: t.name, OK: true}
+				f := setup.Finding{Name: t.name, OK: true}
 				if err := t.do(cmd.Context(), h); err != nil {
 					f.OK, f.Says, f.Cure = false, err.Error(), "remove "+h.Dir()+" and run `go run ./pkg/lab --setup-only`"
 				} else {
@@ -83,7 +84,7 @@ func newDoctor() *cobra.Command {
 // trials try each main function once, since an installed part may still not work.
 var trials = []struct {
 	name string
-	do   func(context.Context, jupyter.Home) error
+	do   func(context.Context, setup.Home) error
 }{
 	{"a cell runs", tryCell},
 	{"Tab completes", tryCompletion},
@@ -93,7 +94,7 @@ var trials = []struct {
 const trialNotebook = `{"cells": [{"cell_type": "code", "execution_count": null, "id": "a", "metadata": {}, "outputs": [], "source": "%%\nfmt.Println(6 * 7, sim.Outside)"}],
 "metadata": {"kernelspec": {"display_name": "Go", "language": "go", "name": "gonb"}}, "nbformat": 4, "nbformat_minor": 5}`
 
-func tryCell(ctx context.Context, h jupyter.Home) error {
+func tryCell(ctx context.Context, h setup.Home) error {
 	dir, err := os.MkdirTemp("", "faultline-doctor-")
 	if err != nil {
 		return fmt.Errorf("temporary files cannot be created: free some disk space, or set TMPDIR to another folder (%w)", err)
@@ -117,8 +118,8 @@ func tryCell(ctx context.Context, h jupyter.Home) error {
 	return nil
 }
 
-func tryCompletion(ctx context.Context, h jupyter.Home) error {
-	packages, err := h.Toolchain(ctx, "")
+func tryCompletion(ctx context.Context, h setup.Home) error {
+	packages, err := jupyter.Toolchain(ctx, h, "")
 	if err != nil {
 		return err
 	}
@@ -131,7 +132,7 @@ func tryCompletion(ctx context.Context, h jupyter.Home) error {
 }
 
 // tryGrading judges an exercise that nobody has begun: any verdict will do.
-func tryGrading(ctx context.Context, h jupyter.Home) error {
+func tryGrading(ctx context.Context, h setup.Home) error {
 	grader, err := verdict.Open(ctx, h.Root, course.Exercises)
 	if err != nil {
 		return err

@@ -16,6 +16,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/text/terminal"
 	"github.com/faultline-go/faultline/pkg/internal/text/wording"
 	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 func newExec() *cobra.Command {
@@ -43,7 +44,7 @@ func execAll(cmd *cobra.Command, paths []string, write bool, options jupyter.Exe
 	if err != nil {
 		return err
 	}
-	if err := jupyter.SetupKernel(cmd.Context(), h, cmd.ErrOrStderr()); err != nil {
+	if err := setup.SetupKernel(cmd.Context(), h, cmd.ErrOrStderr()); err != nil {
 		return err
 	}
 	failed := 0
@@ -66,7 +67,7 @@ func execAll(cmd *cobra.Command, paths []string, write bool, options jupyter.Exe
 }
 
 // execOne executes one notebook. A failing cell is reported, but not returned as an error.
-func execOne(cmd *cobra.Command, h jupyter.Home, path string, write bool, options jupyter.ExecOptions) (ok bool, err error) {
+func execOne(cmd *cobra.Command, h setup.Home, path string, write bool, options jupyter.ExecOptions) (ok bool, err error) {
 	start := time.Now()
 	out, progress := cmd.OutOrStdout(), newCellProgress(cmd.ErrOrStderr(), path)
 	options.Progress = progress.show

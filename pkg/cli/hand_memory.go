@@ -17,7 +17,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/grading/report"
 	"github.com/faultline-go/faultline/pkg/internal/system/convert"
 	"github.com/faultline-go/faultline/pkg/internal/text/wording"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // handMemory lists the files of points by hand that have been used for each path of
@@ -25,9 +25,9 @@ import (
 // are listed under "", because they count only while a course file names them.
 type handMemory map[string][]string
 
-func handMemoryFile(h jupyter.Home) string { return filepath.Join(h.Own(), "by-hand.json") }
+func handMemoryFile(h setup.Home) string { return filepath.Join(h.Own(), "by-hand.json") }
 
-func readHandMemory(h jupyter.Home) handMemory {
+func readHandMemory(h setup.Home) handMemory {
 	var memory handMemory
 	if data, err := os.ReadFile(handMemoryFile(h)); err != nil || json.Unmarshal(data, &memory) != nil || memory == nil {
 		return handMemory{}
@@ -54,7 +54,7 @@ func (memory handMemory) usedFor(submissions []string) (files []string) {
 
 // rememberByHand records the files that this run has used. It forgets only the files that no
 // longer exist, because submissions may have moved.
-func (f gradeFlags) rememberByHand(h jupyter.Home, plan coursefile.Course, files []grading.HandFile, submissions []string) error {
+func (f gradeFlags) rememberByHand(h setup.Home, plan coursefile.Course, files []grading.HandFile, submissions []string) error {
 	if len(files) == 0 {
 		return nil
 	}
@@ -88,7 +88,7 @@ func (f gradeFlags) rememberByHand(h jupyter.Home, plan coursefile.Course, files
 
 // warnOfOtherTables names the remembered files that this run has not read, although they give
 // points for its grades. They are not used, because they may be those of another class.
-func (f gradeFlags) warnOfOtherTables(w io.Writer, h jupyter.Home, files []grading.HandFile, run *grading.Run) {
+func (f gradeFlags) warnOfOtherTables(w io.Writer, h setup.Home, files []grading.HandFile, run *grading.Run) {
 	if !f.forClass() || f.byHand == none || f.seed != 0 {
 		return
 	}

@@ -17,18 +17,17 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/course/handout"
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // findHome is the clone around the working folder or, for an installed program,
 // the packages of its version, which are put in place where they are missing,
 // and the reader's folder.
-func findHome(ctx context.Context, out io.Writer) (jupyter.Home, error) {
-	if h, err := jupyter.FindHere(); err == nil {
+func findHome(ctx context.Context, out io.Writer) (setup.Home, error) {
+	if h, err := setup.FindHere(); err == nil {
 		return h, nil
 	}
-	h, err := jupyter.FindInstalled()
+	h, err := setup.FindInstalled()
 	if err != nil {
 		return h, err
 	}
@@ -55,8 +54,8 @@ func plainPath(err error) error {
 
 // furnish writes the course into the reader's folder, or brings what the reader
 // has not changed there up to date. In a clone nothing is to be done.
-func furnish(h jupyter.Home, out io.Writer) (jupyter.Home, error) {
-	if here, err := jupyter.FindHere(); err == nil && here.Root == h.Root {
+func furnish(h setup.Home, out io.Writer) (setup.Home, error) {
+	if here, err := setup.FindHere(); err == nil && here.Root == h.Root {
 		return h, nil
 	}
 	fresh := h.Folder == ""
@@ -67,7 +66,7 @@ func furnish(h jupyter.Home, out io.Writer) (jupyter.Home, error) {
 		}
 		h.Folder = dir
 	}
-	files, err := startingFiles(h.Root, jupyter.Version())
+	files, err := startingFiles(h.Root, setup.Version())
 	if err != nil {
 		return h, err
 	}
@@ -78,7 +77,7 @@ func furnish(h jupyter.Home, out io.Writer) (jupyter.Home, error) {
 			}
 		}
 	}
-	folder := release.Folder{Dir: h.Folder, Record: filepath.Join(".faultline", jupyter.CourseFile), Version: filepath.Base(h.Root), Log: out}
+	folder := release.Folder{Dir: h.Folder, Record: filepath.Join(".faultline", setup.CourseFile), Version: filepath.Base(h.Root), Log: out}
 	if _, err := folder.Furnish(files); err != nil {
 		return h, err
 	}
@@ -118,7 +117,7 @@ func addModule(root, version string, files map[string][]byte) error {
 	}
 	more := ""
 	if version == "" {
-		version, more = "v0.0.0", fmt.Sprintf("\nreplace %s => %q\n", jupyter.Module, root)
+		version, more = "v0.0.0", fmt.Sprintf("\nreplace %s => %q\n", setup.Module, root)
 	} else {
 		sums, err := ownSums()
 		if err != nil {
@@ -127,7 +126,7 @@ func addModule(root, version string, files map[string][]byte) error {
 		goSum = append(goSum, sums...)
 	}
 	own := moduleLine.ReplaceAll(goMod, []byte("module mine"))
-	files["go.mod"] = fmt.Appendf(withoutTools(own), "\nrequire %s %s\n%s", jupyter.Module, version, more)
+	files["go.mod"] = fmt.Appendf(withoutTools(own), "\nrequire %s %s\n%s", setup.Module, version, more)
 	files["go.sum"] = goSum
 	for _, name := range []string{"README.md", "MANUAL.md"} { // its name in a class's copy
 		page, _ := os.ReadFile(filepath.Join(root, name))

@@ -11,7 +11,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/setup"
 	"github.com/faultline-go/faultline/pkg/lab/vscode"
 )
@@ -40,12 +39,12 @@ func newKernelInstall() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if err := jupyter.SetupKernel(cmd.Context(), h, cmd.ErrOrStderr()); err != nil {
+			if err := setup.SetupKernel(cmd.Context(), h, cmd.ErrOrStderr()); err != nil {
 				return err
 			}
 			data := h.Data()
 			if user {
-				if data, err = jupyter.UserData(); err != nil {
+				if data, err = setup.UserData(); err != nil {
 					return err
 				}
 			}
@@ -62,7 +61,7 @@ func newKernelInstall() *cobra.Command {
 				}
 				fmt.Fprintf(cmd.OutOrStdout(), "Extension for JupyterLab installed in %s\n", link)
 			}
-			if name != jupyter.KernelName {
+			if name != setup.KernelName {
 				fmt.Fprintf(cmd.OutOrStdout(), besideGoNB, name)
 			}
 			return provideExtension(cmd.OutOrStdout(), h, user)
@@ -73,7 +72,7 @@ func newKernelInstall() *cobra.Command {
 }
 
 // provideExtension writes the extension for VS Code and says how to install it. It leaves the editor alone.
-func provideExtension(out io.Writer, h jupyter.Home, user bool) error {
+func provideExtension(out io.Writer, h setup.Home, user bool) error {
 	packed, err := vscode.Pack(h.Root, h.Faultline())
 	if err != nil {
 		return err
@@ -97,7 +96,7 @@ func newKernelRun() *cobra.Command {
 		Hidden: true,
 		Args:   cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return jupyter.RunKernel(cmd.Context(), args[0])
+			return setup.RunKernel(cmd.Context(), args[0])
 		},
 	}
 }

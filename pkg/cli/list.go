@@ -19,7 +19,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/internal/system/convert"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // inventory is what list prints.
@@ -89,7 +89,7 @@ func newList() *cobra.Command {
 	return cmd
 }
 
-func takeInventory(h jupyter.Home) (inventory, error) {
+func takeInventory(h setup.Home) (inventory, error) {
 	found := inventory{Notebooks: []listedNotebook{}}
 	for _, name := range layout.LessonsIn(os.DirFS(h.Course())) {
 		if n := found.read(h, name); n != nil {

@@ -12,8 +12,8 @@ import (
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/text/terminal"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // unreadableNotebook is a file that list flags and skips.
@@ -27,7 +27,7 @@ type unreadableNotebook struct {
 
 // read returns the notebook at a path within the course. If that cannot be read, it flags
 // the file and returns nil.
-func (i *inventory) read(h jupyter.Home, name string) *notebook.Notebook {
+func (i *inventory) read(h setup.Home, name string) *notebook.Notebook {
 	path := filepath.Join(h.Course(), name)
 	n, err := notebook.Read(path)
 	if err == nil {
@@ -46,7 +46,7 @@ func (i *inventory) read(h jupyter.Home, name string) *notebook.Notebook {
 }
 
 // readableWork is workPaths without the notebooks that cannot be read, which it flags.
-func (i *inventory) readableWork(h jupyter.Home) map[string]string {
+func (i *inventory) readableWork(h setup.Home) map[string]string {
 	works := workPaths(h)
 	for _, e := range course.Exercises {
 		if path := works[e.Name]; path == notebookOf(h, e.Name) && i.read(h, inCourse(h, path)) == nil {

@@ -11,11 +11,11 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/grading/coursefile"
 	"github.com/faultline-go/faultline/pkg/internal/grading/folder"
 	"github.com/faultline-go/faultline/pkg/internal/grading/material"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // readMaterial returns the lessons and exercises beside a course file, unless that lies in the clone's own folder.
-func readMaterial(h jupyter.Home, courseFile string) material.Material {
+func readMaterial(h setup.Home, courseFile string) material.Material {
 	dir := filepath.Dir(courseFile)
 	if courseFile == "" || folder.Absolute(dir) == folder.Absolute(h.Root) {
 		return material.Material{}

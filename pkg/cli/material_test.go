@@ -15,8 +15,8 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/grading/coursefile"
 	"github.com/faultline-go/faultline/pkg/internal/grading/material"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 const (
@@ -142,7 +142,7 @@ func TestAnInstalledProgramHandsOutTheReadersLessons(t *testing.T) {
 	sample.Slow(t)
 	o := office{t, t.TempDir()}
 	o.write("reader/notebooks/21-rings.ipynb", ringLesson)
-	h := jupyter.Home{Root: clone, Folder: o.path("reader")}
+	h := setup.Home{Root: clone, Folder: o.path("reader")}
 	plan := coursefile.Course{Exercises: []coursefile.Exercise{{Name: "00c-warm-up"}}}
 	if _, err := updateHandOut(t.Context(), h, o.path("handout"), plan, material.Material{}); err != nil {
 		t.Fatal(err)

@@ -10,17 +10,17 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 const ownHelper = "func (Ledger) SameSender() bool { return true }"
 
 // onASecondComputer enters a clone with a blank 20a, and a finished 20b that needs a helper of its carried ledger.
-func onASecondComputer(t *testing.T) jupyter.Home {
+func onASecondComputer(t *testing.T) setup.Home {
 	t.Helper()
 	t.Chdir(changedClone(t, ""))
-	h, err := jupyter.FindHere()
+	h, err := setup.FindHere()
 	if err != nil {
 		t.Fatal(err)
 	}

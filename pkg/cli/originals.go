@@ -16,7 +16,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // staleOriginals returns the copies in the clone at root that do not match the generated
@@ -63,7 +63,7 @@ func updateOriginals(stale map[string][]byte) error {
 // noteOldVersions names the exercises that keep their versions in a folder that Go embeds.
 func noteOldVersions(w io.Writer, root string) {
 	for _, e := range course.Exercises {
-		dir := path.Join(strings.TrimPrefix(e.Package, jupyter.Module+"/"), layout.OldVersions)
+		dir := path.Join(strings.TrimPrefix(e.Package, setup.Module+"/"), layout.OldVersions)
 		if entries, _ := os.ReadDir(filepath.Join(root, dir)); len(entries) > 0 {
 			fmt.Fprintf(w, "note: move the files in %s to %s beside it. They still work, and no class gets them, "+
 				"but a program that is built from this clone would contain them.\n", dir, layout.Versions)

@@ -12,12 +12,12 @@ import (
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/text/terminal"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 const exerciseList = "pkg/course/course.go"
 
-var listedPackage = regexp.MustCompile(`"` + regexp.QuoteMeta(jupyter.Module) + `/(pkg/exercise/[^"]+)"`)
+var listedPackage = regexp.MustCompile(`"` + regexp.QuoteMeta(setup.Module) + `/(pkg/exercise/[^"]+)"`)
 
 // needCurrentProgram refuses a program that was built before an exercise was added to the clone at root.
 func needCurrentProgram(root string) error {

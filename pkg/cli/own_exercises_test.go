@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 func TestABuiltProgramSaysHowToGetANewExercise(t *testing.T) {
@@ -19,7 +19,7 @@ func TestABuiltProgramSaysHowToGetANewExercise(t *testing.T) {
 	if err := needCurrentProgram(clone); err != nil {
 		t.Error(err)
 	}
-	o.write(exerciseList, `import "`+jupyter.Module+`/pkg/exercise/dedup"`)
+	o.write(exerciseList, `import "`+setup.Module+`/pkg/exercise/dedup"`)
 	if err := needCurrentProgram(o.dir); err == nil || !strings.Contains(err.Error(), " build -o ") {
 		t.Errorf("got %v", err)
 	}

@@ -6,13 +6,13 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // An update of the hand-out may bring other points for an exercise that the student has begun.
 func TestProgressFollowsTheClassesPoints(t *testing.T) {
 	const name = "03a-exactly-once"
-	h := jupyter.Home{Root: t.TempDir()}
+	h := setup.Home{Root: t.TempDir()}
 	p := progress{name: {Best: 60}}
 	for _, step := range []struct{ worth, best int }{{20, 12}, {20, 12}, {50, 30}} {
 		if err := p.write(h); err != nil {

@@ -22,8 +22,8 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 	"github.com/faultline-go/faultline/pkg/nb"
 )
 
@@ -81,7 +81,7 @@ func (p progress) points() release.Points {
 
 // withOtherPoints is this folder's progress with other points for some exercises. What was
 // reached before counts in proportion. Nothing is written.
-func withOtherPoints(h jupyter.Home, points map[string]int) (progress, error) {
+func withOtherPoints(h setup.Home, points map[string]int) (progress, error) {
 	p, err := readProgress(h)
 	if err != nil {
 		return nil, err
@@ -107,11 +107,11 @@ func (p progress) withPoints(points map[string]int, added ...*exercise.Exercise)
 	return p, nil
 }
 
-func progressFile(h jupyter.Home) string { return filepath.Join(h.Own(), "progress.json") }
+func progressFile(h setup.Home) string { return filepath.Join(h.Own(), "progress.json") }
 
 // readProgress reads the file, and the points of a class's folder; no file yet is no
 // progress.
-func readProgress(h jupyter.Home) (progress, error) {
+func readProgress(h setup.Home) (progress, error) {
 	data, err := os.ReadFile(progressFile(h))
 	p := progress{}
 	if err == nil {
@@ -135,7 +135,7 @@ func readProgress(h jupyter.Home) (progress, error) {
 	return p, err
 }
 
-func (p progress) write(h jupyter.Home) error {
+func (p progress) write(h setup.Home) error {
 	if err := os.MkdirAll(h.Own(), 0o755); err != nil {
 		return fmt.Errorf("progress cannot be saved: %w", err)
 	}
@@ -144,7 +144,7 @@ func (p progress) write(h jupyter.Home) error {
 
 // keepScores notes the points of those submissions that are one's own, where
 // they are better than before, and the check with which hint should help.
-func keepScores(h jupyter.Home, reports []verdict.Report) error {
+func keepScores(h setup.Home, reports []verdict.Report) error {
 	p, err := readProgress(h)
 	if err != nil {
 		return err
@@ -183,7 +183,7 @@ func keepScores(h jupyter.Home, reports []verdict.Report) error {
 // isOwn says whether a submission is by the one who works in this folder: it is
 // the exercise's own notebook, or a copy in the folder whose button was pressed.
 // The teachers' solutions are not.
-func isOwn(h jupyter.Home, own map[string]string, r verdict.Report) bool {
+func isOwn(h setup.Home, own map[string]string, r verdict.Report) bool {
 	path, err := filepath.Abs(r.Submission)
 	if err != nil {
 		return false
@@ -199,17 +199,17 @@ func isOwn(h jupyter.Home, own map[string]string, r verdict.Report) bool {
 }
 
 // notebookOf is where the exercise of that name is solved.
-func notebookOf(h jupyter.Home, name string) string {
+func notebookOf(h setup.Home, name string) string {
 	return filepath.Join(h.Course(), release.ExerciseDir, name+release.NotebookFile)
 }
 
 // next is the exercise that one is at: of those in the folder that have points
 // left the one whose notebook was changed last, else the first. A quiz that has
 // not been begun comes last. Nil: none has points left.
-func (p progress) next(h jupyter.Home) *exercise.Exercise { return p.nextAmong(h, workPaths(h)) }
+func (p progress) next(h setup.Home) *exercise.Exercise { return p.nextAmong(h, workPaths(h)) }
 
 // nextAmong is next for the exercises that have these notebooks.
-func (p progress) nextAmong(h jupyter.Home, paths map[string]string) *exercise.Exercise {
+func (p progress) nextAmong(h setup.Home, paths map[string]string) *exercise.Exercise {
 	var states []exerciseState
 	for _, e := range course.Exercises {
 		info, err := os.Stat(paths[e.Name])
@@ -249,7 +249,7 @@ func nextExercise(states []exerciseState) *exercise.Exercise {
 }
 
 // begun says whether the exercise's notebook is other than it was handed out.
-func (p progress) begun(h jupyter.Home, w work) bool {
+func (p progress) begun(h setup.Home, w work) bool {
 	is, err := os.ReadFile(w.path)
 	if err != nil {
 		return false
@@ -270,7 +270,7 @@ func (p progress) sameButForPoints(e *exercise.Exercise, a, b []byte) bool {
 }
 
 // withPoints gives an exercise's notebook the points that it has in this folder.
-func withPoints(h jupyter.Home, e *exercise.Exercise, data []byte) ([]byte, error) {
+func withPoints(h setup.Home, e *exercise.Exercise, data []byte) ([]byte, error) {
 	p, err := readProgress(h)
 	if err != nil {
 		return nil, err

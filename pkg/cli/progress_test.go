@@ -16,8 +16,8 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // said runs the command line in the working folder.
@@ -79,7 +79,7 @@ func TestHintsReachTheEarlierStepThatHasTheBug(t *testing.T) {
 // TestWhereOneIs expects the exercise that was saved last, unless it is done.
 func TestWhereOneIs(t *testing.T) {
 	t.Chdir(changedClone(t, ""))
-	h, err := jupyter.FindHere()
+	h, err := setup.FindHere()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -104,7 +104,7 @@ func TestWhereOneIs(t *testing.T) {
 // no other, in the list.
 func TestScoresAreKept(t *testing.T) {
 	t.Chdir(changedClone(t, ""))
-	h, err := jupyter.FindHere()
+	h, err := setup.FindHere()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -130,7 +130,7 @@ func TestScoresAreKept(t *testing.T) {
 // TestOtherPoints expects them in the list, with a share of what was reached.
 func TestOtherPoints(t *testing.T) {
 	t.Chdir(changedClone(t, ""))
-	progress{"03a-exactly-once": {Best: 75}}.write(jupyter.Home{Root: "."})
+	progress{"03a-exactly-once": {Best: 75}}.write(setup.Home{Root: "."})
 	said(t, 0, "release", "--points", "03a=20,04b=50")
 	for _, wrong := range []string{"03a=0", "03a=7", "03a=-20", "99x=20", "03a"} {
 		said(t, 2, "release", "--points", wrong)

@@ -10,8 +10,8 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // gradable are the course's exercises and the graded quiz. The graded quiz has no notebook
@@ -28,7 +28,7 @@ func withoutQuiz(list []*exercise.Exercise, reason string) ([]*exercise.Exercise
 
 // original returns the notebook as it was handed out. For a graded quiz, that is the
 // student's own notebook without its answers.
-func (w work) original(h jupyter.Home) ([]byte, error) {
+func (w work) original(h setup.Home) ([]byte, error) {
 	if w.Exercise != quiz.Graded {
 		return release.Original(h.Root, w.Exercise)
 	}

@@ -29,7 +29,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/internal/system/parallel"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // newQuizHelper is how this program starts itself for the questions on one submission.
@@ -77,7 +77,7 @@ type examinee struct {
 }
 
 // writeOwn writes a page of questions on each student's own program, a key and a table for the marks.
-func (f quizFlags) writeOwn(cmd *cobra.Command, h jupyter.Home, plan coursefile.Course) error {
+func (f quizFlags) writeOwn(cmd *cobra.Command, h setup.Home, plan coursefile.Course) error {
 	ctx, stderr := cmd.Context(), cmd.ErrOrStderr()
 	if err := release.Vacant(h.Root, f.print); err != nil {
 		return err
@@ -140,7 +140,7 @@ func codeOf(s verdict.Submission, e *exercise.Exercise) ([]byte, error) {
 
 // examinees returns every student who is on the roster or has handed in, with the attempt
 // that counts in the gradebook.
-func (f quizFlags) examinees(cmd *cobra.Command, h jupyter.Home, plan coursefile.Course, e *exercise.Exercise) (students []examinee, err error) {
+func (f quizFlags) examinees(cmd *cobra.Command, h setup.Home, plan coursefile.Course, e *exercise.Exercise) (students []examinee, err error) {
 	stderr := cmd.ErrOrStderr()
 	book, err := f.gradeAll(cmd, h, plan, e)
 	if err != nil {
@@ -170,7 +170,7 @@ func (f quizFlags) examinees(cmd *cobra.Command, h jupyter.Home, plan coursefile
 }
 
 // gradeAll grades the submissions as class or grade does. Verdicts that it has remembered are reused.
-func (f quizFlags) gradeAll(cmd *cobra.Command, h jupyter.Home, plan coursefile.Course, e *exercise.Exercise) (*gradebook.Book, error) {
+func (f quizFlags) gradeAll(cmd *cobra.Command, h setup.Home, plan coursefile.Course, e *exercise.Exercise) (*gradebook.Book, error) {
 	ctx, judge := cmd.Context(), judgeIn(grading.Sandbox{Secret: f.secret}, cmd.ErrOrStderr())
 	if f.class != nil {
 		c, err := grading.OpenClass(*f.class, plan, slices.Concat(gradable, plan.Added), time.Now())

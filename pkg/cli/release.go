@@ -25,9 +25,9 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/grading/folder"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/internal/text/terminal"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/labcommand"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // releaseFlags are the flags of release.
@@ -135,7 +135,7 @@ func (f releaseFlags) checkOwn() error {
 }
 
 // write writes what the flags ask for, with the points of here.
-func (f releaseFlags) write(cmd *cobra.Command, h jupyter.Home, here progress) error {
+func (f releaseFlags) write(cmd *cobra.Command, h setup.Home, here progress) error {
 	if f.autograder != "" {
 		return writeAutograder(cmd, h, here, f.autograder, f.only, f.secret)
 	}
@@ -181,7 +181,7 @@ func packPictures(root string, exercises []release.File) error {
 	return list.PackPictures(root)
 }
 
-func (f releaseFlags) writeAssignments(cmd *cobra.Command, h jupyter.Home, points release.Points) error {
+func (f releaseFlags) writeAssignments(cmd *cobra.Command, h setup.Home, points release.Points) error {
 	chosen, err := named(f.only, len(f.only) == 0)
 	if err == nil && slices.Contains(chosen, quiz.Practice) {
 		const reason = "has no code for nbgrader to run: grade it with grade, or export it with quiz --moodle"
@@ -213,7 +213,7 @@ func nbgraderSteps(dir, assignment string) string {
 }
 
 // writeAutograder writes what an instructor uploads to Gradescope.
-func writeAutograder(cmd *cobra.Command, h jupyter.Home, here progress, path string, only []string, secret string) error {
+func writeAutograder(cmd *cobra.Command, h setup.Home, here progress, path string, only []string, secret string) error {
 	if len(only) != 1 {
 		return fmt.Errorf("an autograder is for one exercise: %s release --gradescope 03a.zip --only 03a", exercise.Program())
 	}
@@ -234,7 +234,7 @@ func writeAutograder(cmd *cobra.Command, h jupyter.Home, here progress, path str
 	return err
 }
 
-func compareExercises(cmd *cobra.Command, h jupyter.Home, files []release.File, here progress) error {
+func compareExercises(cmd *cobra.Command, h setup.Home, files []release.File, here progress) error {
 	differ := 0
 	for i, f := range files {
 		data, err := os.ReadFile(filepath.Join(h.Root, f.Path))
@@ -260,7 +260,7 @@ func compareExercises(cmd *cobra.Command, h jupyter.Home, files []release.File, 
 }
 
 // writeExercises skips an exercise that has answers, and keeps a copy of any other that it replaces.
-func writeExercises(cmd *cobra.Command, h jupyter.Home, files []release.File) error {
+func writeExercises(cmd *cobra.Command, h setup.Home, files []release.File) error {
 	for _, f := range files {
 		path := filepath.Join(h.Root, f.Path)
 		old, err := os.ReadFile(path)
@@ -293,7 +293,7 @@ func howToReset(path string) string {
 	return fmt.Sprintf("to back them up and get the blank exercise, run %s reset %s", exercise.Program(), path)
 }
 
-func keepCopy(h jupyter.Home, path string, data []byte) (note string, err error) {
+func keepCopy(h setup.Home, path string, data []byte) (note string, err error) {
 	name := strings.TrimSuffix(filepath.Base(path), release.NotebookFile) + time.Now().Format("-20060102-150405")
 	to := filepath.Join(".faultline", "backup", name+release.NotebookFile)
 	for n := 2; ; n++ { // another backup may have been made in the same second

@@ -14,14 +14,14 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // workPaths returns the path of each exercise's notebook, by the exercise's name. A student
 // may have renamed a notebook, so a missing one is looked for in the folder of the exercises
 // and the folders directly inside it. Of several copies, the one that was saved last counts.
 // An exercise that is not found has no entry.
-func workPaths(h jupyter.Home) map[string]string {
+func workPaths(h setup.Home) map[string]string {
 	paths := map[string]string{}
 	for _, e := range course.Exercises {
 		if _, err := os.Stat(notebookOf(h, e.Name)); err == nil {
@@ -49,7 +49,7 @@ func workPaths(h jupyter.Home) map[string]string {
 }
 
 // otherNotebooks returns the notebooks among the exercises that do not have an exercise's own path.
-func otherNotebooks(h jupyter.Home) (paths []string) {
+func otherNotebooks(h setup.Home) (paths []string) {
 	dir := filepath.Join(h.Course(), release.ExerciseDir)
 	for _, pattern := range []string{"*", "[^.]*/*"} { // hidden folders hold checkpoints
 		names, _ := fs.Glob(os.DirFS(dir), pattern+release.NotebookFile) // the patterns are valid
@@ -64,7 +64,7 @@ func otherNotebooks(h jupyter.Home) (paths []string) {
 }
 
 // workOn returns an exercise with its notebook, which may be renamed or missing.
-func workOn(h jupyter.Home, e *exercise.Exercise) work {
+func workOn(h setup.Home, e *exercise.Exercise) work {
 	if path, found := workPaths(h)[e.Name]; found {
 		return work{e, path}
 	}

@@ -18,7 +18,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
 	"github.com/faultline-go/faultline/pkg/internal/text/spelling"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 func newReset() *cobra.Command {
@@ -45,7 +45,7 @@ of your work in .faultline/backup.`,
 	}
 }
 
-func reset(out io.Writer, h jupyter.Home, arg string) error {
+func reset(out io.Writer, h setup.Home, arg string) error {
 	// An exercise's name means its own path, so that a renamed notebook is left alone.
 	// That path also tells which exercise a damaged file is.
 	if e := exerciseAt(h, inCourse(h, arg)); e != nil {
@@ -85,7 +85,7 @@ func reset(out io.Writer, h jupyter.Home, arg string) error {
 }
 
 // unknownNotebook suggests the lesson or exercise that arg may be a misspelling of.
-func unknownNotebook(h jupyter.Home, arg string, cause error) error {
+func unknownNotebook(h setup.Home, arg string, cause error) error {
 	names := knownLessons(h)
 	for _, e := range course.Exercises {
 		names = append(names, e.Name)
@@ -100,7 +100,7 @@ func unknownNotebook(h jupyter.Home, arg string, cause error) error {
 }
 
 // exerciseAt returns the exercise whose own notebook has this path within the course, or nil.
-func exerciseAt(h jupyter.Home, name string) *exercise.Exercise {
+func exerciseAt(h setup.Home, name string) *exercise.Exercise {
 	for _, e := range course.Exercises {
 		if filepath.Join(h.Course(), name) == notebookOf(h, e.Name) {
 			return e
@@ -109,7 +109,7 @@ func exerciseAt(h jupyter.Home, name string) *exercise.Exercise {
 	return nil
 }
 
-func (w work) reset(out io.Writer, h jupyter.Home) error {
+func (w work) reset(out io.Writer, h setup.Home) error {
 	fresh, err := w.original(h)
 	if err == nil {
 		fresh, err = withPoints(h, w.Exercise, fresh)
@@ -121,7 +121,7 @@ func (w work) reset(out io.Writer, h jupyter.Home) error {
 }
 
 // restore puts a fresh notebook at path, after making a backup of what is there.
-func restore(out io.Writer, h jupyter.Home, name, path string, fresh []byte) error {
+func restore(out io.Writer, h setup.Home, name, path string, fresh []byte) error {
 	old, err := os.ReadFile(path)
 	kept := ""
 	switch {

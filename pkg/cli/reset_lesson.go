@@ -13,13 +13,13 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // lessonNames returns the paths within the course that an argument may mean as a lesson. The
 // argument is a path, or a file's name with or without its ending.
-func lessonNames(h jupyter.Home, arg string) (names []string) {
+func lessonNames(h setup.Home, arg string) (names []string) {
 	file := strings.TrimSuffix(arg, release.NotebookFile) + release.NotebookFile
 	candidates := []string{inCourse(h, file)}
 	if _, err := os.Stat(arg); err != nil { // a file that exists means only itself
@@ -35,7 +35,7 @@ func lessonNames(h jupyter.Home, arg string) (names []string) {
 
 // isLessonFile reports whether a file lies among the lessons, and does not contain an exercise. Its
 // name does not count, because a lesson may be called "notes for 10a".
-func isLessonFile(h jupyter.Home, file string) bool {
+func isLessonFile(h setup.Home, file string) bool {
 	n, err := notebook.Read(file)
 	if err != nil || !slices.Contains(lessonNames(h, file), inCourse(h, file)) {
 		return false
@@ -55,7 +55,7 @@ func shortLessonName(name string) string {
 
 // knownLessons returns the short names of the lessons, including those that the reader has
 // deleted. It lists the originals, so that the reader's own notebooks do not count.
-func knownLessons(h jupyter.Home) (names []string) {
+func knownLessons(h setup.Home) (names []string) {
 	paths := layout.LessonsIn(os.DirFS(filepath.Join(h.Root, layout.Blank)))
 	for _, commit := range originalCommits(h.Root) {
 		if len(paths) > 0 {
@@ -78,7 +78,7 @@ func knownLessons(h jupyter.Home) (names []string) {
 
 // lessonsNumbered returns the short names of the lessons with a number such as 7, 07 or
 // further/07. As with names, a number means further reading only if no lesson has it.
-func lessonsNumbered(h jupyter.Home, number string) (names []string) {
+func lessonsNumbered(h setup.Home, number string) (names []string) {
 	folder, number := path.Split(number)
 	if number == "" || strings.Trim(number, "0123456789.") != "" {
 		return nil
@@ -98,7 +98,7 @@ func lessonsNumbered(h jupyter.Home, number string) (names []string) {
 }
 
 // inCourse returns the path of a file from the top of the course, with slashes.
-func inCourse(h jupyter.Home, file string) string {
+func inCourse(h setup.Home, file string) string {
 	dir, err := filepath.Abs(filepath.Dir(file))
 	if err != nil {
 		return ""
@@ -112,7 +112,7 @@ func inCourse(h jupyter.Home, file string) string {
 
 // originalLesson returns the lesson at a path within the course as its reader first got it.
 // It returns nil if the course has no such lesson, or no readable copy of it.
-func originalLesson(h jupyter.Home, name string) []byte {
+func originalLesson(h setup.Home, name string) []byte {
 	if data, err := os.ReadFile(filepath.Join(h.Root, layout.Blank, name)); err == nil && isNotebook(data) {
 		return data
 	}

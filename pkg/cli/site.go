@@ -15,7 +15,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/grading/material"
 	"github.com/faultline-go/faultline/pkg/internal/site"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 func newSite() *cobra.Command {
@@ -93,7 +93,7 @@ It also writes the lessons and the students' manual as plain pages, and the tour
 }
 
 // buildSite is [site.Build] with the class's own lessons.
-func buildSite(ctx context.Context, h jupyter.Home, own material.Material, dir string, class site.Class, out io.Writer) (site.Size, error) {
+func buildSite(ctx context.Context, h setup.Home, own material.Material, dir string, class site.Class, out io.Writer) (site.Size, error) {
 	scratch, err := os.MkdirTemp("", "faultline-lessons-*")
 	if err != nil {
 		return site.Size{}, err

@@ -13,7 +13,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 const (
@@ -79,7 +79,7 @@ func TestRenamedExerciseStillCounts(t *testing.T) {
 		t.Fatal(err)
 	}
 	mine := readText(t, renamed)
-	h, err := jupyter.FindHere()
+	h, err := setup.FindHere()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -110,8 +110,8 @@ func TestResetRestoresALesson(t *testing.T) {
 		}
 		return dir
 	}
-	for name, prepare := range map[string]func(t *testing.T) jupyter.Home{
-		"a clone with commits of the reader": func(t *testing.T) jupyter.Home {
+	for name, prepare := range map[string]func(t *testing.T) setup.Home{
+		"a clone with commits of the reader": func(t *testing.T) setup.Home {
 			gitHere(t, "init", "-q")
 			gitHere(t, "add", ".")
 			gitHere(t, "commit", "-qm", "course")
@@ -120,16 +120,16 @@ func TestResetRestoresALesson(t *testing.T) {
 			t.Chdir(mine)
 			putFile(t, smallLessons[0], strings.Replace(smallLesson, "{}", `{"mine": 1}`, 1))
 			gitHere(t, "commit", "-qam", "mine")
-			h, _ := jupyter.FindHere()
+			h, _ := setup.FindHere()
 			return h
 		},
-		"a class's folder": func(t *testing.T) jupyter.Home {
+		"a class's folder": func(t *testing.T) setup.Home {
 			t.Chdir(makeClass(t))
-			h, _ := jupyter.FindHere()
+			h, _ := setup.FindHere()
 			return h
 		},
-		"an installed program's folder": func(t *testing.T) jupyter.Home {
-			h := jupyter.Home{Root: makeClass(t)}
+		"an installed program's folder": func(t *testing.T) setup.Home {
+			h := setup.Home{Root: makeClass(t)}
 			h.Folder, _ = filepath.EvalSymlinks(t.TempDir())
 			t.Chdir(h.Folder)
 			return h
@@ -137,7 +137,7 @@ func TestResetRestoresALesson(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Chdir(t.TempDir())
-			putFile(t, "go.mod", "module "+jupyter.Module+"\n")
+			putFile(t, "go.mod", "module "+setup.Module+"\n")
 			for _, lesson := range smallLessons {
 				putFile(t, lesson, smallLesson)
 			}

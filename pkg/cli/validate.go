@@ -13,7 +13,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/grading/validate"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 func newValidate() *cobra.Command {
@@ -28,7 +28,7 @@ It writes the symptoms of each mistake to mistakes.json.`,
   go run . validate --holes 03a-exactly-once
   go run . validate --all --full`,
 		RunE: func(cmd *cobra.Command, names []string) error {
-			if h, err := jupyter.FindHere(); err == nil {
+			if h, err := setup.FindHere(); err == nil {
 				if err := needCurrentProgram(h.Root); err != nil {
 					return err
 				}

@@ -7,7 +7,6 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
@@ -16,7 +15,7 @@ import (
 func newWarm() *cobra.Command {
 	var echarts bool
 	cmd := &cobra.Command{
-		Use:    jupyter.WarmVerb,
+		Use:    setup.WarmVerb,
 		Short:  "Compile what grading needs; set-up calls this",
 		Hidden: true,
 		Args:   cobra.NoArgs,

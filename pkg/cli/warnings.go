@@ -12,7 +12,6 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/program"
 	"github.com/faultline-go/faultline/pkg/lab/setup"
 	"github.com/faultline-go/faultline/pkg/lab/toolchain"
@@ -21,7 +20,7 @@ import (
 // addWarnings adds to a report's note what the cell of its first failed check would warn of.
 // That needs go/types, which has no limits, so it is done only for a student's own notebook.
 // The grade is complete without warnings, so any error only leaves them out.
-func addWarnings(ctx context.Context, h jupyter.Home, r *verdict.Report) {
+func addWarnings(ctx context.Context, h setup.Home, r *verdict.Report) {
 	failed := firstFailed(*r)
 	if failed == "" || r.Error != "" || !isOwn(h, workPaths(h), *r) {
 		return

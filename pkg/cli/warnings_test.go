@@ -13,15 +13,15 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 const lockExercise = "12a-tendermint-lock"
 
 // withValueReceiver writes the solution of 12a without the * of one method's receiver, as a
 // student's own notebook and as somebody else's.
-func withValueReceiver(t *testing.T, method string) (h jupyter.Home, own, other string) {
+func withValueReceiver(t *testing.T, method string) (h setup.Home, own, other string) {
 	t.Helper()
 	n, err := notebook.Read(filepath.Join(clone, "solutions", lockExercise+".ipynb"))
 	if err != nil {
@@ -34,7 +34,7 @@ func withValueReceiver(t *testing.T, method string) (h jupyter.Home, own, other 
 	if err != nil {
 		t.Fatal(err)
 	}
-	h = jupyter.Home{Root: clone, Folder: folder}
+	h = setup.Home{Root: clone, Folder: folder}
 	own, other = notebookOf(h, lockExercise), filepath.Join(folder, "exercises", "somebody-else.ipynb")
 	if err := errors.Join(os.Mkdir(filepath.Dir(own), 0o755), n.Write(own), n.Write(other)); err != nil {
 		t.Fatal(err)

@@ -14,7 +14,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // work is an exercise with the notebook in which it is solved: the clone's own,
@@ -26,7 +26,7 @@ type work struct {
 
 // chosen is the exercise that an argument means, or else the one that one is
 // at, with the clone and the progress in it.
-func chosen(args []string) (h jupyter.Home, p progress, w work, err error) {
+func chosen(args []string) (h setup.Home, p progress, w work, err error) {
 	if h, err = findHome(context.Background(), os.Stderr); err != nil {
 		return h, nil, w, err
 	}
@@ -45,7 +45,7 @@ func chosen(args []string) (h jupyter.Home, p progress, w work, err error) {
 
 // meant is the exercise of the notebook at that path, or else the one of that
 // name.
-func meant(h jupyter.Home, arg string) (work, error) {
+func meant(h setup.Home, arg string) (work, error) {
 	info, err := os.Stat(arg)
 	if err == nil && !info.IsDir() {
 		e, err := verdict.Identify(arg, gradable)

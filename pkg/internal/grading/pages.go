@@ -17,8 +17,8 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/grading/similar"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // Pages are the feedback on a run.
@@ -107,7 +107,7 @@ func publishedCode(root string, e *exercise.Exercise) ([]similar.Work, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
-	versions, err := version.Read(filepath.Join(root, filepath.FromSlash(strings.TrimPrefix(e.Package, jupyter.Module)), layout.Versions))
+	versions, err := version.Read(filepath.Join(root, filepath.FromSlash(strings.TrimPrefix(e.Package, setup.Module)), layout.Versions))
 	if err != nil {
 		return nil, err
 	}

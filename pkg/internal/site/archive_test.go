@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/internal/site/prebuilt"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 func TestAnArchiveIsSplitAfterItsExportData(t *testing.T) {
@@ -37,7 +37,7 @@ func TestTablesAreStoredByColumns(t *testing.T) {
 
 // A later Go may change its compiler without notice, and the site would then grow by 2 MB.
 func TestTheEditsFitThisGo(t *testing.T) {
-	goroot, err := prebuilt.Go(t.Context(), jupyter.Home{Root: "../../.."}, "env", "GOROOT")
+	goroot, err := prebuilt.Go(t.Context(), setup.Home{Root: "../../.."}, "env", "GOROOT")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -13,8 +13,8 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
 	"github.com/faultline-go/faultline/pkg/internal/library/steps"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 //go:embed about.md
@@ -67,7 +67,7 @@ func listNotebooks(dir string) ([]listedNotebook, error) {
 }
 
 // writeLessons writes the lessons of a list without the answers to their predictions, and its pictures.
-func writeLessons(h jupyter.Home, dir string, list *handout.List) error {
+func writeLessons(h setup.Home, dir string, list *handout.List) error {
 	for _, path := range list.Lessons {
 		data, err := os.ReadFile(filepath.Join(h.Course(), path))
 		if err == nil {
@@ -89,7 +89,7 @@ func writeLessons(h jupyter.Home, dir string, list *handout.List) error {
 }
 
 // writeCourse writes what students find in the page, as a class is given it. It tells out what it leaves out.
-func writeCourse(h jupyter.Home, dir string, class Class, list *handout.List, out io.Writer) ([]listedExercise, error) {
+func writeCourse(h setup.Home, dir string, class Class, list *handout.List, out io.Writer) ([]listedExercise, error) {
 	listed := []listedExercise{}
 	for _, e := range class.Exercises {
 		data, err := release.Original(h.Root, e)

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
+	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 	"github.com/faultline-go/faultline/pkg/lab/program"
 )
@@ -25,7 +26,7 @@ func (b *builder) firstProgram(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	packages, err := b.home.Toolchain(ctx, "")
+	packages, err := jupyter.Toolchain(ctx, b.home, "")
 	if err != nil {
 		return err
 	}

@@ -25,6 +25,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 	"github.com/faultline-go/faultline/pkg/lab/program"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 	"github.com/faultline-go/faultline/pkg/lab/toolchain"
 	"github.com/faultline-go/faultline/pkg/nb"
 )
@@ -241,7 +242,7 @@ func judges(t *testing.T, root string) (*verdict.Grader, *toolchain.Toolchain) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	tools, err := jupyter.Home{Root: root}.Toolchain(t.Context(), "")
+	tools, err := jupyter.Toolchain(t.Context(), setup.Home{Root: root}, "")
 	if err != nil {
 		t.Fatal(err)
 	}

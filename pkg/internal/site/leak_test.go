@@ -4,7 +4,6 @@ import (
 	"io"
 	"io/fs"
 	"os"
-	"path"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -12,15 +11,15 @@ import (
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/internal/course/handout"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // TestTheSiteHasNoSolution looks at the text from which a site is made: the notebooks, the
-// hints and verdicts, and the sources of all packages that a cell can link.
+// hints and verdicts, and the sources of all packages.
 func TestTheSiteHasNoSolution(t *testing.T) {
 	const root = "../../.."
 	dir := t.TempDir()
-	listed, err := writeCourse(jupyter.Home{Root: root}, dir, Class{Exercises: course.Exercises}, ourList(t), io.Discard)
+	listed, err := writeCourse(setup.Home{Root: root}, dir, Class{Exercises: course.Exercises}, ourList(t), io.Discard)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -40,7 +39,7 @@ func TestTheSiteHasNoSolution(t *testing.T) {
 		put("hints/"+e.Name, []byte(strings.Join(texts, "\n")))
 	}
 	err = layout.Walk(os.DirFS(root), "pkg", func(name string, _ fs.DirEntry) error {
-		if !layout.IsCode(name) || layout.CellsOf(path.Dir(name)) == layout.Nowhere {
+		if !layout.IsCode(name) {
 			return nil
 		}
 		data, err := os.ReadFile(filepath.Join(root, name))

@@ -20,7 +20,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/site/prebuilt"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/internal/system/parallel"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 	"github.com/faultline-go/faultline/pkg/lab/toolchain"
 )
 
@@ -38,7 +38,7 @@ type index struct {
 
 // builder compiles for the browser, into dir.
 type builder struct {
-	home      jupyter.Home
+	home      setup.Home
 	dir       string
 	list      *handout.List
 	exercises []*exercise.Exercise
@@ -48,7 +48,7 @@ type builder struct {
 }
 
 // writeGo writes Go's compiler and linker, the kernel, and what cells may import.
-func writeGo(ctx context.Context, h jupyter.Home, dir string, list *handout.List, exercises []*exercise.Exercise) error {
+func writeGo(ctx context.Context, h setup.Home, dir string, list *handout.List, exercises []*exercise.Exercise) error {
 	b := &builder{home: h, dir: dir, list: list, exercises: exercises, index: index{
 		Index: kernel.Index{Compiled: map[string]kernel.Package{}}, Programs: map[string]string{}, Sizes: map[string]int{},
 	}}
@@ -104,7 +104,7 @@ func (b *builder) packages(ctx context.Context) error {
 		return err
 	}
 	ours = slices.DeleteFunc(ours, func(path string) bool {
-		return layout.CellsOf(strings.TrimPrefix(path, jupyter.Module+"/")) != layout.LabAndWeb
+		return layout.CellsOf(strings.TrimPrefix(path, setup.Module+"/")) != layout.LabAndWeb
 	})
 	overlay := filepath.Join(b.dir, "overlay.json")
 	defer os.Remove(overlay)

@@ -10,11 +10,11 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/site/prebuilt"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/frontend"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/web"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // bundleScripts returns the scripts of the web version, and their folder below the site's root.
-func bundleScripts(ctx context.Context, h jupyter.Home, pako []byte) (files frontend.Files, folder string, err error) {
+func bundleScripts(ctx context.Context, h setup.Home, pako []byte) (files frontend.Files, folder string, err error) {
 	bundler, err := prebuilt.Bundler(ctx, h, pako)
 	if err != nil {
 		return nil, "", err
@@ -25,7 +25,7 @@ func bundleScripts(ctx context.Context, h jupyter.Home, pako []byte) (files fron
 
 // addStartup adds the scripts to the lab's page that warn on a phone, and say why the lab does not
 // start. JupyterLite's own script then loads nothing until they allow it.
-func addStartup(h jupyter.Home, dir string) error {
+func addStartup(h setup.Home, dir string) error {
 	script, err := frontend.Bundler{Root: h.Root, Minify: true}.Script("hosts/site/startup.js")
 	if err != nil {
 		return err

@@ -22,6 +22,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/site/reader"
 	"github.com/faultline-go/faultline/pkg/internal/source/bundle"
 	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 //go:embed jupyter-lite.json
@@ -36,9 +37,9 @@ type Size struct {
 
 // Build writes a site for a class to dir, which must
 // be new or empty: as a whole or not at all. It tells out what it is doing.
-func Build(ctx context.Context, h jupyter.Home, dir string, class Class, out io.Writer) (size Size, err error) {
+func Build(ctx context.Context, h setup.Home, dir string, class Class, out io.Writer) (size Size, err error) {
 	err = release.Fill(h.Root, dir, func(dir string) error {
-		if err := jupyter.Setup(ctx, h, out); err != nil {
+		if err := setup.Setup(ctx, h, out); err != nil {
 			return err
 		}
 		list, err := handout.Select(h.Root, h.Course())
@@ -70,7 +71,7 @@ func Build(ctx context.Context, h jupyter.Home, dir string, class Class, out io.
 	return size, err
 }
 
-func writeLite(ctx context.Context, h jupyter.Home, dir string, class Class, list *handout.List, pako []byte, out io.Writer) error {
+func writeLite(ctx context.Context, h setup.Home, dir string, class Class, list *handout.List, pako []byte, out io.Writer) error {
 	from, err := os.MkdirTemp("", "faultline-site-*")
 	if err != nil {
 		return err
@@ -101,7 +102,7 @@ func writeLite(ctx context.Context, h jupyter.Home, dir string, class Class, lis
 // writePages writes the lessons' pages, and replaces JupyterLite's root page, which only
 // redirects to the lab. If reveal.js cannot be downloaded, it leaves out the slides and says so.
 // The same goes for ECharts and the interactive charts.
-func writePages(ctx context.Context, h jupyter.Home, dir string, class Class, list *handout.List, pako []byte, out io.Writer) (err error) {
+func writePages(ctx context.Context, h setup.Home, dir string, class Class, list *handout.List, pako []byte, out io.Writer) (err error) {
 	pages := reader.Site{Home: h, List: list, Lab: os.DirFS(filepath.Join(dir, "files")), RootOnly: class.NoPages, Address: class.Address}
 	pages.Public, pages.LessonOf = class.Public, map[string]string{}
 	for _, e := range class.Exercises {

@@ -13,8 +13,8 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/course/handout"
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/committed"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 func ourList(t *testing.T) *handout.List {
@@ -28,7 +28,7 @@ func ourList(t *testing.T) *handout.List {
 
 func TestAClassGetsItsExercisesUnsolved(t *testing.T) {
 	dir, e := t.TempDir(), lamportclock.Exercise
-	listed, err := writeCourse(jupyter.Home{Root: "../../..", Folder: committed.Course()}, dir, Class{Exercises: []*exercise.Exercise{e}, Points: release.Points{e.Name: 20}}, ourList(t), io.Discard)
+	listed, err := writeCourse(setup.Home{Root: "../../..", Folder: committed.Course()}, dir, Class{Exercises: []*exercise.Exercise{e}, Points: release.Points{e.Name: 20}}, ourList(t), io.Discard)
 	if err != nil || len(listed) != 1 {
 		t.Fatal(listed, err)
 	}
@@ -46,7 +46,7 @@ func TestAFolderInUseIsLeftAlone(t *testing.T) {
 	if err := write(mine, []byte("mine")); err != nil {
 		t.Fatal(err)
 	}
-	_, err := Build(t.Context(), jupyter.Home{Root: t.TempDir()}, filepath.Dir(mine), Class{}, io.Discard)
+	_, err := Build(t.Context(), setup.Home{Root: t.TempDir()}, filepath.Dir(mine), Class{}, io.Discard)
 	if text, _ := os.ReadFile(mine); err == nil || !strings.Contains(err.Error(), "is not empty") || string(text) != "mine" {
 		t.Errorf("%v, and the file holds %q", err, text)
 	}

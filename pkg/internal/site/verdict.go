@@ -7,7 +7,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // verdictCell returns the cell that the button Verdict runs. Like the grader, it
@@ -29,5 +29,5 @@ import %[2]s %[3]q
 nb.Card(%[2]s.Exercise.OutOf(%[4]d, %[2]s.Exercise.Try(faultlineExercise.Submission{
 	Nodes: %[2]s.Exercise.Nodes(%[5]s),
 	Codes: faultlineExercise.Codes{%[6]s},
-}, faultlineExercise.Options{})))`, jupyter.Module, path.Base(e.Package), e.Package, points, strings.Join(nodes, ", "), strings.Join(codes, ", "))
+}, faultlineExercise.Options{})))`, setup.Module, path.Base(e.Package), e.Package, points, strings.Join(nodes, ", "), strings.Join(codes, ", "))
 }

@@ -18,7 +18,7 @@ import (
 func runTool(t *testing.T, dir, output, tool string, args ...string) (printed string) {
 	t.Helper()
 	cmd := exec.CommandContext(t.Context(), pytools.Path(t, tool), args...)
-	h := readyHome(t).inner()
+	h := readyHome(t)
 	cmd.Dir, cmd.Env = dir, append(h.JupyterEnv(), "JUPYTER_PATH="+filepath.Join(h.Venv(), "share", "jupyter"))
 	if out, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("%s: %v\n%s", cmd, err, out)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/source/gorelease"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // pretendingGo is the real go command under another version. It downloads no toolchain,
@@ -65,7 +66,7 @@ func wantAnswer(t *testing.T, a sessionAnswer, status string, parts ...string) {
 func TestKernelFollowsAChangedGo(t *testing.T) {
 	sample.Slow(t)
 	t.Parallel()
-	h, small := readyHome(t), Home{Root: t.TempDir()}
+	h, small := readyHome(t), setup.Home{Root: t.TempDir()}
 	for _, name := range []string{"go.mod", "go.sum"} {
 		content, err := os.ReadFile(filepath.Join(h.Root, name))
 		if err != nil {
@@ -87,7 +88,7 @@ func TestKernelFollowsAChangedGo(t *testing.T) {
 	release := gorelease.Own()[:strings.LastIndexByte(gorelease.Own(), '.')]
 	install(release + ".99")
 	put(t, fake+".broken", "")
-	s := startSession(t, h, KernelName, small.Root, "PATH="+filepath.Dir(fake)+":"+os.Getenv("PATH"),
+	s := startSession(t, h, setup.KernelName, small.Root, "PATH="+filepath.Dir(fake)+":"+os.Getenv("PATH"),
 		"REAL_GO="+realGo, "REAL_KERNEL="+kernel, "GOTOOLCHAIN=local", gorelease.TestedVariable+"=")
 
 	const cells = "const answer = 42\n---\n%%\nfmt.Println(answer)"

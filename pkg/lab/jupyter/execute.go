@@ -1,3 +1,5 @@
+// Package jupyter drives a clone's kernel. [Execute] runs a notebook in a fresh kernel, for programs
+// and tests. The kernel itself is in the folder gonb, and calls the other functions here.
 package jupyter
 
 import (
@@ -16,7 +18,12 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
+
+// ChartMIME marks an output with an SVG that our renderer is to show. Its
+// content is not read.
+const ChartMIME = "application/vnd.faultline.chart+json"
 
 //go:embed execute.py
 var executeScript string
@@ -66,7 +73,7 @@ type event struct {
 // such), or a time-out. A cell tagged raises-exception may fail.
 //
 // The clone must be set up (see [Setup]).
-func Execute(ctx context.Context, h Home, path string, opt ExecOptions) (*notebook.Notebook, error) {
+func Execute(ctx context.Context, h setup.Home, path string, opt ExecOptions) (*notebook.Notebook, error) {
 	n, err := notebook.Read(path)
 	if err != nil {
 		return nil, err
@@ -86,7 +93,7 @@ func Execute(ctx context.Context, h Home, path string, opt ExecOptions) (*notebo
 }
 
 type execution struct {
-	home     Home
+	home     setup.Home
 	path     string
 	source   *notebook.Notebook
 	progress func(n, all int)
@@ -95,7 +102,7 @@ type execution struct {
 }
 
 func (r *execution) start(ctx context.Context, seconds int) (*notebook.Notebook, error) {
-	cmd, err := r.home.inner().Script(ctx, executeScript, r.path, KernelName, strconv.Itoa(seconds), strconv.FormatBool(r.controls))
+	cmd, err := r.home.Script(ctx, executeScript, r.path, setup.KernelName, strconv.Itoa(seconds), strconv.FormatBool(r.controls))
 	if err != nil {
 		return nil, err
 	}
@@ -176,8 +183,8 @@ func (r *execution) cellError(index int, e event) *CellError {
 		Notebook: r.path,
 		Cell:     r.codeCell(index),
 		Line:     telling(r.source.Cells[index].Source),
-		Reason:   firstLine(r.home.tidy(e.Reason)),
-		Output:   r.home.tidy(complaint(e.Outputs)),
+		Reason:   firstLine(tidy(r.home, e.Reason)),
+		Output:   tidy(r.home, complaint(e.Outputs)),
 	}
 }
 

@@ -15,6 +15,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // File > Save and Export offers what works, and its HTML is coloured as Go
@@ -35,7 +36,7 @@ func TestExports(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Setenv("PATH", t.TempDir()) // has no browser
-	lab := startLab(t, LabOptions{Token: "sesame", Dir: dir})
+	lab := startLab(t, setup.LabOptions{Token: "sesame", Dir: dir})
 
 	formats := map[string]any{}
 	get(t, lab.address+"/api/nbconvert?token=sesame", &formats)

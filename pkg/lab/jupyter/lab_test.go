@@ -17,17 +17,18 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/testkit/freeport"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // JupyterLab starts, serves the clone to who has the token, knows the kernel,
 // and ends when told to.
 func TestLabStartsAndEnds(t *testing.T) {
 	sample.Slow(t)
-	lab := startLab(t, LabOptions{Token: "sesame"})
+	lab := startLab(t, setup.LabOptions{Token: "sesame"})
 	address := lab.address
 	var specs struct{ Kernelspecs map[string]any }
-	if code := get(t, address+"/api/kernelspecs?token=sesame", &specs); code != http.StatusOK || specs.Kernelspecs[KernelName] == nil {
-		t.Errorf("the kernels are %v (%d), want %s", specs, code, KernelName)
+	if code := get(t, address+"/api/kernelspecs?token=sesame", &specs); code != http.StatusOK || specs.Kernelspecs[setup.KernelName] == nil {
+		t.Errorf("the kernels are %v (%d), want %s", specs, code, setup.KernelName)
 	}
 	var folder struct{ Content []struct{ Name string } }
 	if code := get(t, address+"/api/contents/?token=sesame", &folder); code != http.StatusOK || len(folder.Content) == 0 {
@@ -56,7 +57,7 @@ func TestTerminalHasGoAndFaultline(t *testing.T) {
 	write(t, filepath.Join(home, ".bashrc"), "command -v go faultline > ~/found.new; mv ~/found.new ~/found\n", 0o644)
 	t.Setenv("HOME", home)
 	t.Setenv("SHELL", shell)
-	lab := startLab(t, LabOptions{Token: "sesame"})
+	lab := startLab(t, setup.LabOptions{Token: "sesame"})
 	answer, err := http.Post(lab.address+"/api/terminals?token=sesame", "application/json", nil)
 	if err != nil {
 		t.Fatal(err)
@@ -78,7 +79,7 @@ func TestTerminalHasGoAndFaultline(t *testing.T) {
 func TestInstructorSeesNbgrader(t *testing.T) {
 	sample.Slow(t)
 	for _, instructor := range []bool{false, true} {
-		lab := startLab(t, LabOptions{Token: "sesame", Instructor: instructor})
+		lab := startLab(t, setup.LabOptions{Token: "sesame", Instructor: instructor})
 		answer, err := http.Get(lab.address + "/lab?token=sesame")
 		if err != nil {
 			t.Fatal(err)
@@ -107,7 +108,7 @@ type runningLab struct {
 }
 
 // startLab starts JupyterLab on the clone; it ends with the test at the latest.
-func startLab(t *testing.T, opt LabOptions) *runningLab {
+func startLab(t *testing.T, opt setup.LabOptions) *runningLab {
 	t.Helper()
 	h := readyHome(t)
 	port, err := freeport.Find() // the usual port may be somebody's laboratory
@@ -119,7 +120,7 @@ func startLab(t *testing.T, opt LabOptions) *runningLab {
 	ready, ended := make(chan string, 1), make(chan error, 1)
 	var out bytes.Buffer
 	opt.NoBrowser, opt.Ready = true, func(url string) { ready <- url }
-	go func() { ended <- Lab(ctx, h, opt, &out) }()
+	go func() { ended <- setup.Lab(ctx, h, opt, &out) }()
 	lab := &runningLab{end: sync.OnceValue(func() string {
 		cancel()
 		select {

@@ -49,7 +49,7 @@ for number, path in enumerate(sys.argv[2:]):
 `
 	written := t.TempDir()
 	cmd := exec.Command(h.Python(), append([]string{"-c", script, written}, paths...)...)
-	cmd.Env = h.inner().JupyterEnv()
+	cmd.Env = h.JupyterEnv()
 	if said, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, said)
 	}

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/internal/source/gorelease"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 var newerGo = flag.String("newer-go", "", "a `toolchain` of a later release than the one in PATH, such as go1.27.3")
@@ -42,13 +43,13 @@ func TestKernelWithNewerGo(t *testing.T) {
 		wantAnswer(t, a, "ok", parts...)
 	}
 
-	running := startSession(t, h, KernelName, h.Notebooks(), "PATH="+filepath.Dir(goCmd)+":"+os.Getenv("PATH"), "GOTOOLCHAIN=local")
+	running := startSession(t, h, setup.KernelName, h.Notebooks(), "PATH="+filepath.Dir(goCmd)+":"+os.Getenv("PATH"), "GOTOOLCHAIN=local")
 	run(running, "built by "+own, "not: Go has changed")
 	link(t, goCmd, filepath.Join(strings.TrimSpace(string(root)), "bin", "go"))
 	run(running, "from "+own+" to "+*newerGo, "has restarted", "built by "+*newerGo)
 
 	// This machine's Go counts as untested, so the kernel keeps to the newer one.
-	run(startSession(t, h, KernelName, h.Notebooks(), gorelease.TestedVariable+"="+*newerGo), "built by "+*newerGo, "not: Go has changed")
+	run(startSession(t, h, setup.KernelName, h.Notebooks(), gorelease.TestedVariable+"="+*newerGo), "built by "+*newerGo, "not: Go has changed")
 
-	run(startSession(t, h, KernelName, h.Notebooks()), "from "+*newerGo+" to "+own, "built by "+own, "not: has restarted")
+	run(startSession(t, h, setup.KernelName, h.Notebooks()), "from "+*newerGo+" to "+own, "built by "+own, "not: has restarted")
 }

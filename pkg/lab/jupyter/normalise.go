@@ -6,13 +6,14 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 var cellFolder = regexp.MustCompile(`gonb_[0-9a-f]{8}`)
 
 // tidy removes what differs from one machine or kernel to the next: the
 // clone's path and the kernel's folder.
-func (h Home) tidy(text string) string {
+func tidy(h setup.Home, text string) string {
 	text = strings.ReplaceAll(text, h.Cells()+string(filepath.Separator), "")
 	text = strings.ReplaceAll(text, h.Root+string(filepath.Separator), "")
 	return cellFolder.ReplaceAllString(text, "cell")
@@ -32,28 +33,28 @@ func LanguageInfo() map[string]any {
 // execution counts are 1 to n, no execution times, neighbouring stream
 // outputs of one name merged, no paths of this machine, no kernel ids, and
 // metadata that names the language but not its patch version.
-func Normalise(h Home, n *notebook.Notebook) {
-	n.Metadata["kernelspec"] = map[string]any{"display_name": "Go (gonb)", "language": "go", "name": KernelName}
+func Normalise(h setup.Home, n *notebook.Notebook) {
+	n.Metadata["kernelspec"] = map[string]any{"display_name": "Go (gonb)", "language": "go", "name": setup.KernelName}
 	n.Metadata["language_info"] = LanguageInfo()
 	for i, cell := range n.CodeCells() {
 		delete(cell.Metadata, "execution")
 		cell.ExecutionCount = i + 1
 		cell.Outputs = mergeStreams(cell.Outputs)
 		for _, output := range cell.Outputs {
-			h.normaliseOutput(output, i+1)
+			normaliseOutput(h, output, i+1)
 		}
 	}
 }
 
-func (h Home) normaliseOutput(o *notebook.Output, count int) {
-	o.Text = h.tidy(o.Text)
-	o.ErrorValue = h.tidy(o.ErrorValue)
+func normaliseOutput(h setup.Home, o *notebook.Output, count int) {
+	o.Text = tidy(h, o.Text)
+	o.ErrorValue = tidy(h, o.ErrorValue)
 	for i, line := range o.Traceback {
-		o.Traceback[i] = h.tidy(line)
+		o.Traceback[i] = tidy(h, line)
 	}
 	for mime, value := range o.Data {
 		if text, ok := value.(string); ok && !strings.HasPrefix(mime, "image/png") {
-			o.Data[mime] = h.tidy(text)
+			o.Data[mime] = tidy(h, text)
 		}
 	}
 	if o.Type == notebook.ExecuteResult {

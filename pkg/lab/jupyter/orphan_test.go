@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // Killed without a chance to clean up, the runner takes its kernel and the
@@ -16,7 +17,7 @@ import (
 func TestKilledRunnerLeavesNothingRunning(t *testing.T) {
 	sample.Slow(t)
 	if path := os.Getenv("FAULTLINE_TEST_EXECUTE"); path != "" { // the child
-		h, err := FindHere()
+		h, err := setup.FindHere()
 		if err != nil {
 			t.Fatal(err)
 		}

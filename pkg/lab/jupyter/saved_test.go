@@ -9,6 +9,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // nbgrader sends only the cell that it runs, and fails a check that writes to stderr.
@@ -29,7 +30,7 @@ func TestAnExerciseRunsFromTheTopWithoutItsText(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(dir, "damaged.ipynb"), []byte(`{"exercise"`), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	s := startSession(t, h, KernelName, dir)
+	s := startSession(t, h, setup.KernelName, dir)
 	for _, c := range n.CodeCells() {
 		answer := s.ask("execute", c.Source)
 		shown := strings.Join(answer.Outputs, "\n")
@@ -54,7 +55,7 @@ func exercisePrinting(word string) string {
 	return fmt.Sprintf(`{"nbformat": 4, "nbformat_minor": 4, "cells": [`+cell+`, `+cell+`], "metadata": {
 		"faultline": {"exercise": "04b-lamport-clock"},
 		"kernelspec": {"name": %q, "display_name": "Go", "language": "go"}}}`,
-		printsWord, "const word = "+quote(word), KernelName)
+		printsWord, "const word = "+quote(word), setup.KernelName)
 }
 
 func TestFilesWithTheSameCodeCountAsOne(t *testing.T) {
@@ -63,7 +64,7 @@ func TestFilesWithTheSameCodeCountAsOne(t *testing.T) {
 		dir := t.TempDir()
 		write(t, filepath.Join(dir, "a.ipynb"), exercisePrinting("same"), 0o644)
 		write(t, filepath.Join(dir, "b.ipynb"), exercisePrinting(other), 0o644)
-		answer := startSession(t, readyHome(t), KernelName, dir).ask("execute", printsWord)
+		answer := startSession(t, readyHome(t), setup.KernelName, dir).ask("execute", printsWord)
 		if shown := strings.Join(answer.Outputs, "\n"); !strings.Contains(shown, want) {
 			t.Errorf("the cell shows %q, want %q", shown, want)
 		}

@@ -15,6 +15,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sessiontest"
 	_ "github.com/faultline-go/faultline/pkg/internal/testkit/updateflag"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 //go:embed testdata/session.py
@@ -38,15 +39,15 @@ type sessionAnswer struct {
 func (a sessionAnswer) took() time.Duration { return time.Duration(a.Seconds * float64(time.Second)) }
 
 // newSession starts a kernel in the notebooks' folder.
-func newSession(t testing.TB, h Home) *session {
+func newSession(t testing.TB, h setup.Home) *session {
 	t.Helper()
-	return startSession(t, h, KernelName, h.Notebooks(), "FAULTLINE_CELL_MEMORY=1") // little, so that it is soon used up
+	return startSession(t, h, setup.KernelName, h.Notebooks(), "FAULTLINE_CELL_MEMORY=1") // little, so that it is soon used up
 }
 
-func startSession(t testing.TB, h Home, kernel, dir string, env ...string) *session {
+func startSession(t testing.TB, h setup.Home, kernel, dir string, env ...string) *session {
 	t.Helper()
 	cmd := exec.Command(h.Python(), "-c", sessionScript, kernel, dir)
-	cmd.Dir, cmd.Env = dir, append(h.inner().JupyterEnv(), env...)
+	cmd.Dir, cmd.Env = dir, append(h.JupyterEnv(), env...)
 	s := &session{t: t}
 	cmd.Stderr = &s.stderr
 	var err error
@@ -102,19 +103,19 @@ func (s *session) request(fields any) sessionAnswer {
 
 var setUp struct {
 	once sync.Once
-	home Home
+	home setup.Home
 	err  error
 }
 
 // readyHome is this clone, set up. A fresh clone is set up by the first test
 // that needs it.
-func readyHome(t testing.TB) Home {
+func readyHome(t testing.TB) setup.Home {
 	t.Helper()
 	setUp.once.Do(func() {
-		if setUp.home, setUp.err = FindHere(); setUp.err == nil {
-			prepare := Setup
+		if setUp.home, setUp.err = setup.FindHere(); setUp.err == nil {
+			prepare := setup.Setup
 			if sample.Quick() { // no quick test needs the instructors' tools
-				prepare = SetupKernel
+				prepare = setup.SetupKernel
 			}
 			setUp.err = prepare(t.Context(), setUp.home, os.Stderr)
 		}

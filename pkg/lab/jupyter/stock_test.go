@@ -15,6 +15,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/testkit/stockgonb"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // TestBesideStockGoNB runs the same cells in our kernel and in an unmodified GoNB.
@@ -22,7 +23,7 @@ func TestBesideStockGoNB(t *testing.T) {
 	h := readyHome(t)
 	dirs := []string{t.TempDir(), t.TempDir()}
 	kernels := []*session{
-		startSession(t, h, KernelName, dirs[0]),
+		startSession(t, h, setup.KernelName, dirs[0]),
 		startSession(t, h, "stock", dirs[1], "JUPYTER_PATH="+installStock(t)),
 	}
 	var surprises []string // reported afterwards, because the first error would end the run

@@ -1,5 +1,6 @@
 // Package setup makes the environment of one clone, and starts JupyterLab and kernels in it.
-// Package jupyter is its public face.
+// Everything that it makes lies in the clone's .faultline folder. Start with [Find], which locates
+// the clone, then [Setup], which makes whatever is missing, and then [Lab] or [RunKernel].
 //
 // The README's first command says nothing until this package is compiled, so it imports no other
 // module, and none of the slow parts of the standard library, such as net and go/types.

@@ -23,6 +23,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/testkit/hands"
 	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 const patience = 2 * time.Minute
@@ -31,7 +32,7 @@ const patience = 2 * time.Minute
 type editor struct {
 	hands.Hands
 	t       *testing.T
-	home    jupyter.Home
+	home    setup.Home
 	folder  string // the workspace, which is a student's own folder
 	data    string // code-server's settings and extensions
 	address string
@@ -48,15 +49,15 @@ const settings = `{
 // startEditor installs the extension that `faultline kernel install` provides. Unless it is
 // trusted, the workspace is in Restricted Mode.
 func startEditor(t *testing.T, trusted, withStandIn bool) *editor {
-	h, err := jupyter.FindHere()
+	h, err := setup.FindHere()
 	if err == nil {
-		err = jupyter.Setup(t.Context(), h, os.Stderr)
+		err = setup.Setup(t.Context(), h, os.Stderr)
 	}
 	if err != nil {
 		t.Fatal(err)
 	}
 	e := &editor{t: t, home: h, folder: t.TempDir(), data: t.TempDir()}
-	e.write(filepath.Join(e.folder, ".faultline", jupyter.CourseFile), "{}") // so that progress is kept there
+	e.write(filepath.Join(e.folder, ".faultline", setup.CourseFile), "{}") // so that progress is kept there
 	e.write(filepath.Join(e.data, "User", "settings.json"), settings)
 	e.write(filepath.Join(e.data, "config.yaml"), "auth: none\n")
 	if withStandIn {
@@ -220,7 +221,7 @@ func (e *editor) course(path string, keep func(*notebook.Cell) bool) *notebook.N
 // written returns a notebook of code cells that have not run.
 func written(sources ...string) *notebook.Notebook {
 	n := &notebook.Notebook{FormatMinor: 5, Metadata: map[string]any{
-		"kernelspec": map[string]any{"display_name": "Go (gonb)", "language": "go", "name": jupyter.KernelName}, "language_info": jupyter.LanguageInfo(),
+		"kernelspec": map[string]any{"display_name": "Go (gonb)", "language": "go", "name": setup.KernelName}, "language_info": jupyter.LanguageInfo(),
 	}}
 	for i, source := range sources {
 		n.Cells = append(n.Cells, &notebook.Cell{Type: notebook.Code, ID: fmt.Sprint("cell", i), Source: source})

@@ -15,7 +15,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/testkit/webtest"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/frontend"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // drawAndRead draws a chart as SVG, and returns its texts with the boxes that the browser measures.
@@ -44,7 +44,7 @@ func (l label) overlaps(m label) bool {
 
 // startDrawing returns a function that draws a chart of 400 pixels' height in a browser.
 func startDrawing(t *testing.T) func(d drawing, width float64) []label {
-	home, err := jupyter.FindHere()
+	home, err := setup.FindHere()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -21,7 +21,7 @@ var known = []*exercise.Exercise{
 	{Name: "04c-vector-clock", Checks: []exercise.Check{{Points: 100}}},
 }
 
-const sample = `version: v1.2.0
+const sampleFile = `version: v1.2.0
 roster: lists/class.csv
 secret: 007
 late:
@@ -45,7 +45,7 @@ timezone: America/New_York
 `
 
 func TestRead(t *testing.T) {
-	c, err := parse("term/course.yaml", []byte(sample), known)
+	c, err := parse("term/course.yaml", []byte(sampleFile), known)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -70,20 +70,20 @@ func TestCourseFileAsPeopleSaveIt(t *testing.T) {
 		c, err := parse("course.yaml", []byte(text), known)
 		return lineNumbers.ReplaceAllString(fmt.Sprint(c, err), "}")
 	}
-	utf16, _ := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String(sample)
-	latin, _ := charmap.Windows1252.NewEncoder().String(sample)
-	with := func(pairs ...string) string { return strings.NewReplacer(pairs...).Replace(sample) }
+	utf16, _ := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String(sampleFile)
+	latin, _ := charmap.Windows1252.NewEncoder().String(sampleFile)
+	with := func(pairs ...string) string { return strings.NewReplacer(pairs...).Replace(sampleFile) }
 	for name, text := range map[string]string{
-		"UTF-16": utf16, "Windows-1252": latin, "a byte order mark": "\ufeff" + sample, "CRLF": with("\n", "\r\n"), "CR": with("\n", "\r"),
-		"no last newline": strings.TrimSpace(sample), "document markers": "---\n" + sample + "---\n", "comments": with("\n", " # a comment\n\n"),
+		"UTF-16": utf16, "Windows-1252": latin, "a byte order mark": "\ufeff" + sampleFile, "CRLF": with("\n", "\r\n"), "CR": with("\n", "\r"),
+		"no last newline": strings.TrimSpace(sampleFile), "document markers": "---\n" + sampleFile + "---\n", "comments": with("\n", " # a comment\n\n"),
 		"no-break spaces": with("  ", "\u00a0\u00a0"), "capitals": with("roster", "Roster", "03a", "03A", "false", "No"), "dashes": with("percent_per_day", "percent-per day"),
 		"backslashes": with("lists/", `lists\`), "a decimal comma and a sign": with("12.5", "12,5 %"), "quoted": with("2026-11-03 23:59", `"2026-11-03 23:59"`, "20\n", "'20.0'\n"),
 		"a 12-hour clock": with("23:59", "11:59 pm"), "ISO": with("03 23:59", "3T23:59:00"), "full names": with("04b", "04b-lamport-clock"),
 		"a list of exercises": with("  03a:", "- 03a:", "  04b:", "- 04b:"), "members on lines": with(" [0123, Müller]", "\n    - 0123\n    - Müller"),
 		"dots": with("2026-11-03", "03.11.2026"), "month names": with("2026-11-03", "Nov 3, 2026,", "2026-11-10", "10 November 2026"),
-		"empty settings": sample + "by_hand:\n",
+		"empty settings": sampleFile + "by_hand:\n",
 	} {
-		if got, want := read(text), read(sample); got != want {
+		if got, want := read(text), read(sampleFile); got != want {
 			t.Errorf("%s:\n%s\nnot\n%s", name, got, want)
 		}
 	}
@@ -129,7 +129,7 @@ func TestMistakesAreReportedWithTheirLine(t *testing.T) {
 		{"America/New_York", "New York", `line 21: "New York" is not a known time zone`},
 		{"teams:", "---\nteams:", "a second document"},
 	} {
-		_, err := parse("course.yaml", []byte(strings.Replace(sample, x.old, x.new, 1)), known)
+		_, err := parse("course.yaml", []byte(strings.Replace(sampleFile, x.old, x.new, 1)), known)
 		if err == nil || !strings.HasPrefix(err.Error(), "course.yaml, line ") || !strings.Contains(err.Error(), x.want) {
 			t.Errorf("%q: %v", x.new, err)
 		}

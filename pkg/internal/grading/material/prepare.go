@@ -20,7 +20,6 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/course/added"
-	"github.com/faultline-go/faultline/pkg/internal/course/definition"
 	"github.com/faultline-go/faultline/pkg/internal/course/update"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/internal/source/gorelease"
@@ -88,7 +87,7 @@ func (o *Own) build(ctx context.Context, root string, log io.Writer) error {
 	}
 	defer lock.Unlock()
 	overlay, _ := json.Marshal(map[string]any{"Replace": o.Overlay(root, o.Package)}) // text always has a JSON form
-	main := strings.NewReplacer("PACKAGE", o.Package, "PREFIX", definition.CellPrefix).Replace(judgeSource)
+	main := strings.ReplaceAll(judgeSource, "PACKAGE", o.Package)
 	err := writeAll(dir, files, map[string][]byte{"main.go": []byte(main), "overlay.json": overlay})
 	if err != nil {
 		return err

@@ -21,6 +21,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 	"github.com/faultline-go/faultline/pkg/lab/program"
 	"github.com/faultline-go/faultline/pkg/lab/repeat"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 	"github.com/faultline-go/faultline/pkg/lab/toolchain"
 )
 
@@ -36,14 +37,14 @@ type Answer struct {
 // ComputeAnswers sets the Answers of the cells that run a search and have no control other than
 // choices, because a search takes many seconds in a browser. It runs their programs on this
 // machine. If that does not work for a cell, it sets the cell's AnswersErr.
-func ComputeAnswers(ctx context.Context, h jupyter.Home, cells []*Cell) error {
+func ComputeAnswers(ctx context.Context, h setup.Home, cells []*Cell) error {
 	cells = slices.DeleteFunc(slices.Clone(cells), func(c *Cell) bool {
 		return c.Err != nil || c.choices == nil || !bytes.Contains(c.Source, []byte("nb.Search("))
 	})
 	if len(cells) == 0 {
 		return nil
 	}
-	tools, err := h.Toolchain(ctx, "")
+	tools, err := jupyter.Toolchain(ctx, h, "")
 	if err != nil {
 		return err
 	}
@@ -67,7 +68,7 @@ func ComputeAnswers(ctx context.Context, h jupyter.Home, cells []*Cell) error {
 
 // answer compiles the cell as a kernel does, and runs it with each combination of its choices.
 // An error completes a sentence about the cell.
-func (c *Cell) answer(ctx context.Context, h jupyter.Home, tools *toolchain.Toolchain) ([]Answer, error) {
+func (c *Cell) answer(ctx context.Context, h setup.Home, tools *toolchain.Toolchain) ([]Answer, error) {
 	all := combinations(c.choices)
 	if all == nil {
 		return nil, fmt.Errorf("has more than %d combinations of choices", mostAnswers)

@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 
 	"github.com/faultline-go/faultline/pkg/internal/system/atomicfile"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // cache is the folder that keeps cells' answers between builds. It belongs to one version of the compiled packages.
@@ -16,7 +16,7 @@ type cache string
 
 // openCache returns the cache for the packages in the index of h's toolchain, and deletes the other caches.
 // The index changes whenever Go, a dependency or a package of the module does.
-func openCache(h jupyter.Home) (cache, error) {
+func openCache(h setup.Home) (cache, error) {
 	index, err := os.ReadFile(filepath.Join(h.Dir(), "packages.json"))
 	if err != nil {
 		return "", err

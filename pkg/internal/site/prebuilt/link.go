@@ -10,7 +10,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // cellsFolder is where the go command sees the cells' packages. It exists only in an overlay. It is
@@ -20,7 +20,7 @@ const cellsFolder = "prebuilt-cells"
 // linker makes programs from units. It calls Go's linker itself, because the go command
 // lets no package import one that is called main.
 type linker struct {
-	home     jupyter.Home
+	home     setup.Home
 	dir      string            // for temporary files
 	archives map[string]string // the files of the units that have compiled, by their entries
 }
@@ -41,7 +41,7 @@ func (l *linker) compile(ctx context.Context, units []*unit) error {
 	}
 	l.archives = map[string]string{}
 	for _, u := range units {
-		p := listed[path.Join(jupyter.Module, cellsFolder, u.Entry)]
+		p := listed[path.Join(setup.Module, cellsFolder, u.Entry)]
 		if p.Export == "" {
 			u.Err = fmt.Errorf("code cell %d does not compile for the browser: %s", u.number, p.problems())
 			continue

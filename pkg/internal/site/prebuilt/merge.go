@@ -12,7 +12,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // unit is a cell's program as a package, so that it can be linked with others whatever
@@ -28,9 +28,9 @@ type unit struct {
 // largeLibraries each add 0.5 to 3 MB to a program's download, so cells share
 // a program only if they need the same ones. They are named by the prefixes of their import paths.
 var largeLibraries = [][]string{
-	{jupyter.Module + "/pkg/game", jupyter.Module + "/pkg/experiment", jupyter.Module + "/pkg/zoo"}, // all of the course's protocols
-	{jupyter.Module + "/pkg/nb/echarts", "github.com/go-echarts/"},
-	{jupyter.Module + "/pkg/nb/gonum", "gonum.org/"},
+	{setup.Module + "/pkg/game", setup.Module + "/pkg/experiment", setup.Module + "/pkg/zoo"}, // all of the course's protocols
+	{setup.Module + "/pkg/nb/echarts", "github.com/go-echarts/"},
+	{setup.Module + "/pkg/nb/gonum", "gonum.org/"},
 }
 
 // mostCells limits a program's download, to which a lesson's cell adds about 30 KB.

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 func cellsOf(programs ...string) (cells []*Cell) {
@@ -47,7 +47,7 @@ func TestCellsShareAProgramUnlessThatCouldShow(t *testing.T) {
 // The browser tests of package reader run the programs.
 func TestACellThatFailsLeavesTheOthersTheirProgram(t *testing.T) {
 	sample.Slow(t)
-	h, err := jupyter.FindHere()
+	h, err := setup.FindHere()
 	if err != nil {
 		t.Fatal(err)
 	}

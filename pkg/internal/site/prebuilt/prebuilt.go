@@ -21,6 +21,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 	"github.com/faultline-go/faultline/pkg/lab/program"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 	"github.com/faultline-go/faultline/pkg/lab/toolchain"
 )
 
@@ -50,7 +51,7 @@ type Program struct {
 
 // Build returns the programs for the cells without Answers, and sets the Err of those that do not compile.
 // Go's runtime and our packages make up most of a program, so cells share one where they can.
-func Build(ctx context.Context, h jupyter.Home, cells []*Cell) ([]Program, error) {
+func Build(ctx context.Context, h setup.Home, cells []*Cell) ([]Program, error) {
 	var units []*unit
 	for _, cell := range cells {
 		if cell.Err != nil || cell.Answers != nil {
@@ -87,7 +88,7 @@ func Build(ctx context.Context, h jupyter.Home, cells []*Cell) ([]Program, error
 }
 
 // Cells returns the live cells of each notebook.
-func Cells(ctx context.Context, h jupyter.Home, notebooks ...*notebook.Notebook) ([][]*Cell, error) {
+func Cells(ctx context.Context, h setup.Home, notebooks ...*notebook.Notebook) ([][]*Cell, error) {
 	cells := make([][]*Cell, len(notebooks))
 	if !slices.ContainsFunc(notebooks, func(n *notebook.Notebook) bool { return slices.ContainsFunc(n.Cells, IsLive) }) {
 		return cells, nil
@@ -95,7 +96,7 @@ func Cells(ctx context.Context, h jupyter.Home, notebooks ...*notebook.Notebook)
 	if err := os.MkdirAll(h.Dir(), 0o755); err != nil {
 		return nil, err
 	}
-	packages, err := h.Toolchain(ctx, "")
+	packages, err := jupyter.Toolchain(ctx, h, "")
 	if err != nil {
 		return nil, err
 	}
@@ -143,7 +144,7 @@ func needsProgram(o *notebook.Output) bool {
 }
 
 // Go runs the go command with the settings for a browser, and returns what it prints.
-func Go(ctx context.Context, h jupyter.Home, args ...string) (string, error) {
+func Go(ctx context.Context, h setup.Home, args ...string) (string, error) {
 	cmd := gorelease.Command(ctx, args...)
 	cmd.Dir = h.Root
 	cmd.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm", "GOWORK=off", "GOFLAGS=-trimpath -buildvcs=false "+toolchain.Tags)
@@ -158,7 +159,7 @@ func Go(ctx context.Context, h jupyter.Home, args ...string) (string, error) {
 
 // Bundler returns the bundler for pages that run Go programs. It has wasm_exec.js, the
 // script that those need in a browser, with its licence.
-func Bundler(ctx context.Context, h jupyter.Home, pako []byte) (frontend.Bundler, error) {
+func Bundler(ctx context.Context, h setup.Home, pako []byte) (frontend.Bundler, error) {
 	root, err := Go(ctx, h, "env", "GOROOT")
 	if err != nil {
 		return frontend.Bundler{}, err

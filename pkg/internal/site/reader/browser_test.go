@@ -27,6 +27,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/viewer/web"
 	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/repeat"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 const (
@@ -72,13 +73,13 @@ var folded = sync.OnceValues(func() (course, error) {
 // build writes the pages of the course in a folder, unless they are in dir already.
 func build(name, folder, dir string) (c course, err error) {
 	ctx := context.Background()
-	h, err := jupyter.FindHere()
+	h, err := setup.FindHere()
 	if err != nil {
 		return c, err
 	}
 	site := Site{Home: h, Lab: os.DirFS(h.Root)}
 	if folder != "" {
-		site.Home = jupyter.Home{Root: h.Root, Folder: folder}
+		site.Home = setup.Home{Root: h.Root, Folder: folder}
 	}
 	tour, err := readLesson(site.Home, tourPath)
 	if err != nil {
@@ -101,7 +102,7 @@ func build(name, folder, dir string) (c course, err error) {
 	return c, WritePages(ctx, c.dir, site)
 }
 
-func liveCellsOf(ctx context.Context, h jupyter.Home, of *lesson) (cells []liveCell, err error) {
+func liveCellsOf(ctx context.Context, h setup.Home, of *lesson) (cells []liveCell, err error) {
 	found, err := prebuilt.Cells(ctx, h, of.notebook)
 	if err != nil {
 		return nil, err
@@ -206,7 +207,7 @@ func (c course) cell(id string) liveCell {
 func (c liveCell) native(t *testing.T, request string) map[string]any {
 	t.Helper()
 	h, dir := clone(t), t.TempDir()
-	tools, err := h.Toolchain(t.Context(), "")
+	tools, err := jupyter.Toolchain(t.Context(), h, "")
 	if err == nil {
 		_, err = tools.Build(t.Context(), dir, c.source, filepath.Join(dir, "cell"))
 	}

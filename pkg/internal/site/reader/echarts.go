@@ -7,8 +7,8 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/viewer/frontend"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 func isECharts(o *notebook.Output) bool { return o.Data[live.EChartsMIME] != nil }
@@ -18,7 +18,7 @@ func (l *lesson) hasECharts() bool {
 }
 
 // ECharts returns the files of the ECharts library that the pages need, by name.
-func ECharts(ctx context.Context, h jupyter.Home) (map[string][]byte, error) {
+func ECharts(ctx context.Context, h setup.Home) (map[string][]byte, error) {
 	files, err := h.PinnedFiles(ctx, "pkg/lab/jupyter/echarts.json")
 	if err != nil {
 		return nil, err

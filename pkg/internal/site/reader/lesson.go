@@ -17,8 +17,8 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/site/prebuilt"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // lesson is a notebook with its saved outputs.
@@ -37,7 +37,7 @@ type lesson struct {
 	sections []section        // its text, once its page is written
 }
 
-func readLessons(h jupyter.Home, list *handout.List) (lessons []*lesson, err error) {
+func readLessons(h setup.Home, list *handout.List) (lessons []*lesson, err error) {
 	if _, err := os.ReadDir(h.Notebooks()); err != nil {
 		return nil, err
 	}
@@ -59,7 +59,7 @@ func readLessons(h jupyter.Home, list *handout.List) (lessons []*lesson, err err
 
 var questionPattern = regexp.MustCompile(`<strong>(?:The question[^:<]*: )?([^<]*\?)</strong>`)
 
-func readLesson(h jupyter.Home, path string) (*lesson, error) {
+func readLesson(h setup.Home, path string) (*lesson, error) {
 	n, err := notebook.Read(filepath.Join(h.Course(), filepath.FromSlash(path)))
 	if err != nil {
 		return nil, err
@@ -80,7 +80,7 @@ func readLesson(h jupyter.Home, path string) (*lesson, error) {
 }
 
 // isRetitled reports whether the lesson replaces one of ours that has another title.
-func (l *lesson) isRetitled(h jupyter.Home) bool {
+func (l *lesson) isRetitled(h setup.Home) bool {
 	if h.Course() == h.Root {
 		return false
 	}

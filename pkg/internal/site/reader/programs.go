@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"github.com/faultline-go/faultline/pkg/internal/site/prebuilt"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // program is a compressed WebAssembly program that runs some cells of one or more lessons.
@@ -18,7 +18,7 @@ type program struct {
 }
 
 // findLiveCells gives lessons their live cells, and returns all of them.
-func findLiveCells(ctx context.Context, h jupyter.Home, lessons ...*lesson) ([]*prebuilt.Cell, error) {
+func findLiveCells(ctx context.Context, h setup.Home, lessons ...*lesson) ([]*prebuilt.Cell, error) {
 	var notebooks []*notebook.Notebook
 	for _, l := range lessons {
 		notebooks = append(notebooks, l.notebook)
@@ -35,7 +35,7 @@ func findLiveCells(ctx context.Context, h jupyter.Home, lessons ...*lesson) ([]*
 
 // buildPrograms gives lessons the programs for these live cells, and returns all of them. A cell
 // that cannot be built has an error instead.
-func buildPrograms(ctx context.Context, h jupyter.Home, cells []*prebuilt.Cell, lessons ...*lesson) ([]*program, error) {
+func buildPrograms(ctx context.Context, h setup.Home, cells []*prebuilt.Cell, lessons ...*lesson) ([]*program, error) {
 	built, err := prebuilt.Build(ctx, h, cells)
 	if err != nil {
 		return nil, err
@@ -57,7 +57,7 @@ func buildPrograms(ctx context.Context, h jupyter.Home, cells []*prebuilt.Cell, 
 func (p *program) runs(cell *prebuilt.Cell) bool { return slices.Contains(p.cells, cell) }
 
 // buildPrograms gives a lesson programs of its own, and fails unless they run all of its live cells.
-func (l *lesson) buildPrograms(ctx context.Context, h jupyter.Home) error {
+func (l *lesson) buildPrograms(ctx context.Context, h setup.Home) error {
 	cells, err := findLiveCells(ctx, h, l)
 	if err == nil {
 		_, err = buildPrograms(ctx, h, cells, l)

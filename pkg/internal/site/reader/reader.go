@@ -21,7 +21,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/course/handout"
 	"github.com/faultline-go/faultline/pkg/internal/source/notices"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // The notebooks that have a special place on the pages, by their paths in the lab.
@@ -46,7 +46,7 @@ var templates = template.Must(template.ParseFS(templateFiles, "templates/*.html"
 
 // Site describes the pages to write.
 type Site struct {
-	Home jupyter.Home
+	Home setup.Home
 	// List names the lessons and their pictures. If it is nil, they are selected from Home's course.
 	List *handout.List
 	// Lab holds the files that the site's lab offers. Links to them open the lab.

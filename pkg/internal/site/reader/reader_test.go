@@ -16,13 +16,13 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/source/notices"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/committed"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
-func clone(t testing.TB) jupyter.Home {
+func clone(t testing.TB) setup.Home {
 	t.Helper()
-	h, err := jupyter.FindHere()
+	h, err := setup.FindHere()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -42,7 +42,7 @@ func readFile(t testing.TB, elements ...string) string {
 // writeCourse writes the pages for a course of these notebooks, and returns their folder.
 func writeCourse(t *testing.T, site Site, notebooks map[string]*notebook.Notebook) string {
 	t.Helper()
-	site.Home = jupyter.Home{Root: clone(t).Root, Folder: t.TempDir()}
+	site.Home = setup.Home{Root: clone(t).Root, Folder: t.TempDir()}
 	if err := os.MkdirAll(filepath.Join(site.Home.Notebooks(), "further"), 0o755); err != nil {
 		t.Fatal(err)
 	}
@@ -241,7 +241,7 @@ func TestEveryChapterEndsWithASlideOfItsTakeaway(t *testing.T) {
 
 func TestOnlyALessonWithOurTitleHasOurDescription(t *testing.T) {
 	const name = "07-two-generals.ipynb"
-	ours, err := readLesson(jupyter.Home{Root: clone(t).Root}, "notebooks/"+name) // the pages compare with this copy
+	ours, err := readLesson(setup.Home{Root: clone(t).Root}, "notebooks/"+name) // the pages compare with this copy
 	if err != nil {
 		t.Fatal(err)
 	}

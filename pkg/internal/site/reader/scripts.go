@@ -9,12 +9,12 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/site/prebuilt"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/web"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // Pako returns the library with which old browsers decompress gzip. The first call downloads it
 // from npm. If that fails, Pako writes a warning to out and returns nil.
-func Pako(ctx context.Context, h jupyter.Home, out io.Writer) []byte {
+func Pako(ctx context.Context, h setup.Home, out io.Writer) []byte {
 	files, err := h.PinnedFiles(ctx, "pkg/internal/site/reader/pako.json")
 	if err != nil {
 		fmt.Fprintln(out, "Safari before 16.4 and Firefox before 113 will not run the experiments, because they need pako:", err)

@@ -14,20 +14,20 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/site/prebuilt"
 	"github.com/faultline-go/faultline/pkg/internal/source/notices"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/web"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // SlidesMark is a text by which a file of slides can be recognised.
 const SlidesMark = `<meta name="generator" content="Faultline slides">`
 
 // Reveal returns the files of reveal.js by name. The first call downloads them from npm.
-func Reveal(ctx context.Context, h jupyter.Home) (map[string][]byte, error) {
+func Reveal(ctx context.Context, h setup.Home) (map[string][]byte, error) {
 	return h.PinnedFiles(ctx, "pkg/internal/site/reader/reveal.json")
 }
 
 // Slides returns the tour as one HTML file that needs no network and no other file.
-func Slides(ctx context.Context, h jupyter.Home, reveal map[string][]byte, pako []byte) ([]byte, error) {
+func Slides(ctx context.Context, h setup.Home, reveal map[string][]byte, pako []byte) ([]byte, error) {
 	tour, err := readLesson(h, tourPath)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("the slides are made from %s, which is missing in %s", tourPath, h.Course())
@@ -49,7 +49,7 @@ func Slides(ctx context.Context, h jupyter.Home, reveal map[string][]byte, pako 
 	return standalone(ctx, h, tour, reveal, pako)
 }
 
-func standalone(ctx context.Context, h jupyter.Home, tour *lesson, reveal map[string][]byte, pako []byte) ([]byte, error) {
+func standalone(ctx context.Context, h setup.Home, tour *lesson, reveal map[string][]byte, pako []byte) ([]byte, error) {
 	programs := []string{}
 	for _, p := range tour.programs {
 		programs = append(programs, dataURL("application/octet-stream", p.packed))
@@ -178,7 +178,7 @@ func (c *chapter) summary(text *prose) string {
 }
 
 // deck executes the template of the slides, with all scripts and styles embedded.
-func deck(ctx context.Context, h jupyter.Home, reveal map[string][]byte, pako []byte, data map[string]any) ([]byte, error) {
+func deck(ctx context.Context, h setup.Home, reveal map[string][]byte, pako []byte, data map[string]any) ([]byte, error) {
 	bundler, err := prebuilt.Bundler(ctx, h, pako)
 	if err != nil {
 		return nil, err

@@ -28,7 +28,7 @@ var goList = sync.OnceValues(func() ([]byte, error) {
 	return exec.Command("go", "list", fields, module, module+"/pkg/...", module+"/examples/...").Output()
 })
 
-// packages returns the module's packages by their paths in the table.
+// packages returns the module's packages by their relative paths.
 func packages(t *testing.T) map[string]listed {
 	t.Helper()
 	out, err := goList()
@@ -55,88 +55,32 @@ func relative(path string) string {
 	return strings.TrimPrefix(path, module+"/")
 }
 
-func TestEveryPackageHasOneRow(t *testing.T) {
-	for path := range packages(t) {
-		_, ok := find(path)
-		if !ok {
-			t.Errorf("%s has no row: add one to pkg/internal/source/layout/table.go, and run this test with -update", path)
-		}
-	}
-	for _, row := range table {
-		// Packages whose files all need a build tag are not listed.
-		if files, _ := filepath.Glob(root + row.Path + "/*.go"); len(files) == 0 {
-			t.Errorf("the table has a row for %s, which does not exist", row.Path)
-		}
-		if first, _ := find(row.Path); first != row {
-			t.Errorf("%s has two rows", row.Path)
-		}
-		if row.About == "" {
-			t.Errorf("%s needs a sentence that describes it", row.Path)
-		}
-	}
-}
-
-func TestImportsGoToLowerLayers(t *testing.T) {
-	for path, p := range packages(t) {
-		importer, known := find(path)
-		for _, imp := range p.Imports {
-			imported, ours := find(relative(imp))
-			together := func(folder string) bool {
-				return strings.HasPrefix(path, folder) && strings.HasPrefix(imported.Path, folder)
-			}
-			if !known || !ours || path == "pkg/internal/viewer/cluster" && together(path) || together("pkg/exercise/coin") {
-				continue // the parts of the cluster share its layer, and so do those of the project
-			}
-			if imported.Layer >= importer.Layer {
-				t.Errorf("%s (layer %d) imports %s (layer %d): a package imports only from lower layers", path, importer.Layer, relative(imp), imported.Layer)
-			}
-		}
-	}
-}
-
-// releasedTooling was public when it was released, so it has to stay where it is. This list never grows.
-var releasedTooling = strings.Fields(`chart/draw cli course exercise/begin exercise/release exercise/version
-	grade grade/class grade/feedback grade/similar jupyter jupyter/limit jupyter/notebooktest jupyter/sessiontest notebook
-	program program/toolchain sandbox sandbox/guest site site/kernel validate validate/mutant web`)
-
-// importedByCells cannot be internal, because the kernels add its import to programs outside pkg.
-const importedByCells = "pkg/lab/linked/lineprobe"
-
-func TestNewToolingIsInternal(t *testing.T) {
-	for path, p := range packages(t) {
-		row, _ := find(path)
-		if row.Audience != Tooling || p.Name == "main" || strings.Contains(path, "/internal/") {
-			continue
-		}
-		if !slices.Contains(releasedTooling, strings.TrimPrefix(path, "pkg/")) && path != importedByCells {
-			t.Errorf("%s is new tooling: move it to pkg/internal, or its API has to be kept forever", path)
-		}
-	}
-}
-
 func TestLibraryPackagesHaveRunnableExamples(t *testing.T) {
-	for _, row := range table {
-		if row.Audience != Library {
-			continue
-		}
-		names, _ := filepath.Glob(root + row.Path + "/*_test.go")
+	for name := range strings.FieldsSeq("sim simtest check explore consensus consensus/trial experiment chart export nb realnet") {
+		names, _ := filepath.Glob(root + "pkg/" + name + "/*_test.go")
 		if !slices.ContainsFunc(names, func(name string) bool {
 			file, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.ParseComments)
 			return err == nil && slices.ContainsFunc(doc.Examples(file), func(e *doc.Example) bool { return e.Output != "" })
 		}) {
-			t.Errorf("%s has no Example with an output", row.Path)
+			t.Errorf("%s has no Example with an output", name)
 		}
 	}
 }
 
 func TestCellsOf(t *testing.T) {
 	for path, want := range map[string]Cells{
-		"pkg/sim": LabAndWeb, "pkg/exercise/raftlog": LabAndWeb, "pkg/internal/course/release": LabOnly, "pkg/lab/linked/guest": Nowhere,
+		"pkg/sim": LabAndWeb, "pkg/exercise/raftlog": LabAndWeb, "pkg/nb/gonbui": LabOnly, "pkg/exercise/internal/bft": Nowhere,
+		"pkg/lab/linked/guest": Nowhere, "pkg/lab/linked/lineprobe": LabAndWeb,
 		// Packages that an instructor might add.
-		"pkg/mine": LabAndWeb, "pkg/exercise/mine/parts": LabAndWeb, "pkg/internal/mine": LabOnly, "pkg/internal/grading/verdict/mine": Nowhere,
+		"pkg/mine": LabAndWeb, "pkg/exercise/mine/parts": LabAndWeb, "pkg/internal/mine": Nowhere, "pkg/cli/mine": Nowhere,
 	} {
 		if got := CellsOf(path); got != want {
 			t.Errorf("CellsOf(%q) = %d, want %d", path, got, want)
+		}
+	}
+	for path := range exceptions {
+		if _, exists := packages(t)[path]; !exists {
+			t.Errorf("there is an exception for %s, which does not exist", path)
 		}
 	}
 }

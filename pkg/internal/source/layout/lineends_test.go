@@ -13,7 +13,7 @@ func TestACheckoutWithAutocrlfHasTheSameBytes(t *testing.T) {
 		"pkg/internal/grading/verdict/testdata/unix.csv":    "name,points\nAnn,5\n",
 	}
 	for _, name := range []string{
-		".gitattributes", ".ci/run", ".ci/released.api", "main.go", "pkg/internal/course/begin/template/node.go.tmpl",
+		".gitattributes", ".ci/run", "main.go", "pkg/internal/course/begin/template/node.go.tmpl",
 		"pkg/internal/site/reader/preview.png", Blank + "/04b-lamport-clock.ipynb",
 	} {
 		files[name] = read(t, root+name)

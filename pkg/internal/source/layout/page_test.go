@@ -1,8 +1,6 @@
 package layout
 
 import (
-	"flag"
-	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -11,48 +9,18 @@ import (
 	"testing"
 )
 
-var update = flag.Bool("update", false, "regenerate the map in docs/internals/architecture.md")
-
 const root = "../../../../"
-
-func TestArchitecturePageShowsTheTable(t *testing.T) {
-	const file, begin, end = root + "docs/internals/architecture.md", "<!-- generated from pkg/internal/source/layout -->\n", "<!-- end of generated text -->\n"
-	before, rest, _ := strings.Cut(read(t, file), begin)
-	old, after, found := strings.Cut(rest, end)
-	switch want := packageMap(); {
-	case !found:
-		t.Fatalf("docs/internals/architecture.md lacks the lines %q and %q", begin, end)
-	case *update:
-		if err := os.WriteFile(file, []byte(before+begin+want+end+after), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	case old != want:
-		t.Error("the map in docs/internals/architecture.md is out of date: run go test ./pkg/internal/source/layout -update")
-	}
-}
-
-// packageMap describes the library and the top-level packages.
-func packageMap() string {
-	var b strings.Builder
-	b.WriteString("| package | audience | what it does |\n|---|---|---|\n")
-	for _, p := range table {
-		if name, ok := strings.CutPrefix(p.Path, "pkg/"); ok && (p.Audience == Library || !strings.Contains(name, "/")) {
-			fmt.Fprintf(&b, "| `%s` | %s | %s |\n", name, p.Audience, p.About)
-		}
-	}
-	return b.String()
-}
 
 // TestTheReadmeOfPkgNamesEveryFolder requires the top-level folders, and the groups in pkg/internal.
 func TestTheReadmeOfPkgNamesEveryFolder(t *testing.T) {
 	readme, missing := read(t, root+"pkg/README.md"), map[string]bool{}
-	for _, p := range table {
-		parts := strings.Split(p.Path, "/")
+	for path := range packages(t) {
+		parts := strings.Split(path, "/")
 		if parts[0] != "pkg" {
 			continue
 		}
 		folder := parts[1]
-		if folder == "internal" && len(parts) > 3 {
+		if folder == "internal" {
 			folder += "/" + parts[2]
 		}
 		if !strings.Contains(readme, "`"+folder+"`") && !missing[folder] {

@@ -18,8 +18,8 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/faultline-go/faultline/pkg/internal/testkit/bench"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // costCells are run again and again with another ROUND, since a cell whose text
@@ -205,7 +205,7 @@ const aloneName = "gonb-alone"
 // of them, and returns a folder with a go.mod for its cells.
 func gonbAlone(t *testing.T) string {
 	t.Helper()
-	h, err := jupyter.FindHere()
+	h, err := setup.FindHere()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -240,8 +240,8 @@ func gonbAlone(t *testing.T) string {
 	for path, content := range map[string]string{
 		filepath.Join(kernel, "kernel.json"): string(spec),
 		filepath.Join(dir, "go.sum"):         string(goSum),
-		filepath.Join(dir, "go.mod"): strings.Replace(string(goMod), "module "+jupyter.Module, "module alone", 1) +
-			fmt.Sprintf("\nrequire %s v0.0.0\n\nreplace %s => %q\n", jupyter.Module, jupyter.Module, h.Root),
+		filepath.Join(dir, "go.mod"): strings.Replace(string(goMod), "module "+setup.Module, "module alone", 1) +
+			fmt.Sprintf("\nrequire %s v0.0.0\n\nreplace %s => %q\n", setup.Module, setup.Module, h.Root),
 	} {
 		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
 			t.Fatal(err)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // Write makes a notebook of code cells, not executed, in the served folder, and
@@ -19,7 +20,7 @@ import (
 func (l *Lab) Write(name string, cells ...string) string {
 	l.t.Helper()
 	n := &notebook.Notebook{FormatMinor: 5, Metadata: map[string]any{
-		"kernelspec":    map[string]any{"display_name": "Go (gonb)", "language": "go", "name": jupyter.KernelName},
+		"kernelspec":    map[string]any{"display_name": "Go (gonb)", "language": "go", "name": setup.KernelName},
 		"language_info": jupyter.LanguageInfo(),
 	}}
 	for i, source := range cells {

@@ -16,12 +16,13 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // checkExport turns a notebook into HTML, as nbconvert does without us, and
 // sees its pictures in a browser.
 func checkExport(t *testing.T, lab *Lab, name string) {
-	h, err := jupyter.FindHere()
+	h, err := setup.FindHere()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -87,7 +88,7 @@ func TestChartsOfOldNotebooks(t *testing.T) {
 	sample.Slow(t)
 	lab := Start(t)
 	n := &notebook.Notebook{FormatMinor: 5, Metadata: map[string]any{
-		"kernelspec": map[string]any{"display_name": "Go (gonb)", "language": "go", "name": jupyter.KernelName},
+		"kernelspec": map[string]any{"display_name": "Go (gonb)", "language": "go", "name": setup.KernelName},
 	}}
 	for i, chart := range []any{`{"kind":"echarts","content":{}}`, `no JSON`, map[string]any{"a": []any{}}} {
 		n.Cells = append(n.Cells, &notebook.Cell{Type: notebook.Code, ID: "cell-" + string(rune('a'+i)), Source: "// nothing", ExecutionCount: 1,

@@ -19,7 +19,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/faultline-go/faultline/pkg/internal/testkit/freeport"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // TestFirstVisitCost times the README's first command from empty caches, for the last commit and for 03a3186e.
@@ -55,7 +55,7 @@ var labAddress = regexp.MustCompile(`JupyterLab is at (\S+)`)
 
 // firstVisit opens the home page, runs the first lesson up to its first picture, and then the warm-up's first check.
 func firstVisit(t *testing.T, commit string) (v milestones) {
-	h, err := jupyter.FindHere()
+	h, err := setup.FindHere()
 	if err != nil {
 		t.Fatal(err)
 	}

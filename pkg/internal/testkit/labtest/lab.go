@@ -19,7 +19,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/faultline-go/faultline/pkg/internal/testkit/hands"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // Lab is a running JupyterLab with a browser beside it.
@@ -35,7 +35,7 @@ type Lab struct {
 // it must not run in parallel.
 func Start(t testing.TB, files ...string) *Lab {
 	t.Helper()
-	h, err := jupyter.FindHere()
+	h, err := setup.FindHere()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -17,7 +17,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/testkit/freeport"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/stockgonb"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // startOwnJupyter starts a JupyterLab that has nothing of ours, apart from what `kernel install
@@ -25,9 +25,9 @@ import (
 // is not empty, that release of JupyterLab takes the place of the lab's. With hasGoNB, the user
 // has installed an unmodified GoNB before.
 func startOwnJupyter(t *testing.T, release string, hasGoNB bool, files ...string) *Lab {
-	h, err := jupyter.FindHere()
+	h, err := setup.FindHere()
 	if err == nil {
-		err = jupyter.Setup(t.Context(), h, os.Stderr)
+		err = setup.Setup(t.Context(), h, os.Stderr)
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -91,7 +91,7 @@ func startOwnJupyter(t *testing.T, release string, hasGoNB bool, files ...string
 }
 
 // installJupyterLab returns a folder with a release of JupyterLab, but without its dependencies.
-func installJupyterLab(t *testing.T, h jupyter.Home, release string) string {
+func installJupyterLab(t *testing.T, h setup.Home, release string) string {
 	dir := t.TempDir()
 	pip := exec.Command(h.Python(), "-m", "pip", "install", "--no-deps", "--no-compile", "--target", dir, "jupyterlab=="+release)
 	if said, err := pip.CombinedOutput(); err != nil {
@@ -180,7 +180,7 @@ func TestTheCourseOpensBesideAnUnmodifiedGoNB(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(ours.Dir, mine), saved, 0o644); err != nil {
 		t.Fatal(err)
 	}
-	page = ours.openWith(mine, jupyter.KernelName)
+	page = ours.openWith(mine, setup.KernelName)
 	page.Press("Verdict")
 	page.Says(5*time.Minute, "all 100 points")
 }

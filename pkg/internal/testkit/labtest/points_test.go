@@ -10,14 +10,14 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // handedOut returns an exercise as the command class writes it for a course file. The lab must have been set up.
 func handedOut(t *testing.T, courseFile, path string) *notebook.Notebook {
 	t.Helper()
-	h, err := jupyter.FindHere()
+	h, err := setup.FindHere()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -19,8 +19,8 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/course/update"
 	"github.com/faultline-go/faultline/pkg/internal/site"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 const ownLesson, solvedMark = "notebooks/22-week-3.ipynb", "OnlyInASolvedNotebook"
@@ -69,7 +69,7 @@ func expectNothingSolved(t *testing.T, files fs.FS) {
 
 func TestSiteAndHandOutPublishTheSameFiles(t *testing.T) {
 	sample.Slow(t)
-	h, err := jupyter.FindHere()
+	h, err := setup.FindHere()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -21,7 +21,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/testkit/freeport"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/hands"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // server is a JupyterLab and a browser. Both take seconds to start, and a browser that
@@ -64,11 +64,11 @@ func stopServer() error {
 
 // startServer starts a server for the folder served, or for a new folder if that is "".
 func startServer(ctx context.Context, served string) (*server, error) {
-	h, err := jupyter.FindHere()
+	h, err := setup.FindHere()
 	if err != nil {
 		return nil, err
 	}
-	if err := jupyter.Setup(ctx, h, os.Stderr); err != nil {
+	if err := setup.Setup(ctx, h, os.Stderr); err != nil {
 		return nil, err
 	}
 	port, err := freeport.Find()
@@ -91,7 +91,7 @@ func startServer(ctx context.Context, served string) (*server, error) {
 	var failure error
 	go func() {
 		defer close(ended)
-		failure = jupyter.Lab(running, h, jupyter.LabOptions{
+		failure = setup.Lab(running, h, setup.LabOptions{
 			Port: port, NoBrowser: true, Dir: cmp.Or(served, s.served()), Ready: func(url string) { ready <- url },
 			// What a test changes, such as the theme, is not the developer's choice.
 			Flags: []string{"--expose-app-in-browser", "--LabApp.user_settings_dir=" + filepath.Join(s.dir, "settings"), "--LabApp.workspaces_dir=" + filepath.Join(s.dir, "workspaces")},

@@ -16,7 +16,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/system/atomicfile"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
-	"github.com/faultline-go/faultline/pkg/lab/jupyter"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // A scene stays in view, and in the file, while its program waits for set-up. Then the move is made.
@@ -125,7 +125,7 @@ func TestTheStripGoesIfSetupEndsWhileThePageLoads(t *testing.T) {
 
 // setupState returns a function that replaces the state of the lab's set-up, until the test ends.
 func setupState(t *testing.T) (publish func(state string)) {
-	h, err := jupyter.FindHere()
+	h, err := setup.FindHere()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -29,6 +29,7 @@ import (
 	_ "github.com/faultline-go/faultline/pkg/internal/testkit/updateflag"
 	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // A student follows the link, runs the first notebook, solves an exercise, loses
@@ -182,7 +183,7 @@ func (p *Page) givesWhatIsCommitted() {
 	if err != nil {
 		t.Fatal(err)
 	}
-	jupyter.Normalise(jupyter.Home{Root: p.lab.Dir}, got)
+	jupyter.Normalise(setup.Home{Root: p.lab.Dir}, got)
 	for i, cell := range committed(t, p.path).CodeCells() {
 		if diff := notebooktest.DiffOutputs(cell.Outputs, got.CodeCells()[i].Outputs); diff != "" {
 			t.Errorf("cell [%d], %.60q: %s", i+1, cell.Source, diff)

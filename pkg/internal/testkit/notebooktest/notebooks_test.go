@@ -11,12 +11,13 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // home is this clone, with the lessons that the tests read.
-func home(t *testing.T) jupyter.Home {
+func home(t *testing.T) setup.Home {
 	t.Helper()
-	h, err := jupyter.FindHere()
+	h, err := setup.FindHere()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -72,10 +73,10 @@ const quickLesson = "03-unreliable-networks.ipynb"
 // Every notebook, executed in a fresh kernel, gives what is committed, and its controls
 // work at both ends of their ranges.
 func TestNotebooksGiveTheirCommittedOutputs(t *testing.T) {
-	h := jupyter.Home{Root: home(t).Root}
-	prepare := jupyter.Setup
+	h := setup.Home{Root: home(t).Root}
+	prepare := setup.Setup
 	if sample.Quick() { // that lesson needs none of ECharts' extensions
-		prepare = jupyter.SetupKernel
+		prepare = setup.SetupKernel
 	}
 	if err := prepare(t.Context(), h, os.Stderr); err != nil {
 		t.Fatal(err)

@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 	"github.com/faultline-go/faultline/pkg/lab/program"
 	"github.com/faultline-go/faultline/pkg/lab/toolchain"
@@ -23,7 +24,7 @@ func packages(t *testing.T) *toolchain.Toolchain {
 	if err := os.MkdirAll(home(t).Dir(), 0o755); err != nil { // set-up may not have run yet
 		t.Fatal(err)
 	}
-	compiled, err := home(t).Toolchain(t.Context(), "")
+	compiled, err := jupyter.Toolchain(t.Context(), home(t), "")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,30 +1,14 @@
-package jupyter
+package setup
 
 import (
-	"bytes"
-	"context"
-	"encoding/json"
-	"errors"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"runtime/debug"
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/source/bundle"
-	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
-
-// Released is a version of this module as Go has downloaded it.
-//
-// Deprecated: It is not needed, because the program embeds its sources.
-type Released struct {
-	Version       string
-	Dir           string // its files, which cannot be written
-	Sum, GoModSum string // its lines in a go.sum
-	Error         string
-}
 
 // CourseFile marks a reader's folder and says what was put into it. It lies in
 // the folder's .faultline.
@@ -86,33 +70,4 @@ func courseAround(dir string) string {
 		}
 		dir = filepath.Dir(dir)
 	}
-}
-
-// Download finds a version of this module in Go's module cache, or fetches it
-// there.
-//
-// Deprecated: the program embeds its sources and no longer downloads them.
-func Download(ctx context.Context, version string) (Released, error) {
-	var r Released
-	goCmd, err := setup.Go()
-	if err != nil {
-		return r, err
-	}
-	cmd := exec.CommandContext(ctx, goCmd, "mod", "download", "-json", Module+"@"+version)
-	cmd.Dir = os.TempDir() // whatever go.mod is around, it has no say
-	cmd.Env = append(os.Environ(), "GOFLAGS=", "GOWORK=off", "GO111MODULE=on")
-	var stderr bytes.Buffer
-	cmd.Stderr = &stderr
-	said, err := cmd.Output()
-	if unreadable := json.Unmarshal(said, &r); err == nil {
-		err = unreadable
-	}
-	if r.Error != "" {
-		err = errors.New(r.Error)
-	}
-	if err != nil {
-		return r, fmt.Errorf("Faultline %s could not be downloaded: check the network, or the proxy that GOPROXY names, and run this again (%s)",
-			version, lastLine(strings.TrimSpace(stderr.String()+"\n"+err.Error())))
-	}
-	return r, nil
 }
