@@ -20,24 +20,36 @@ var exercises = strings.Fields(`
 	failureclasses failuredetector finality generals gossiping lamportclock lightclient locking longestchain
 	measuring questions raftelection raftlog raftrecovery selfishmining synod totalorder vectorclock warmup`)
 
-// packages are the others in pkg that decide grades: what the checks run on, the grader, and the rules.
+// packages are the others in pkg that decide grades: what the checks run on, and what reads a submission.
 var packages = strings.Fields(`
 	sim check director broadcast clock consensus consensus/benor consensus/casper consensus/flood consensus/generals
 	consensus/nakamoto consensus/pbft consensus/raft exercise exercise/play exercise/task internal/network/signing
-	internal/quiz internal/classroom/secret program sandbox sandbox/guest grade grade/class internal/grading
-	internal/classroom/coursefile internal/classroom/definition internal/classroom/gradebook internal/classroom/people
-	internal/classroom/pipeline internal/classroom/table internal/attach internal/steps`)
+	internal/library/attach internal/library/steps lab/program lab/linked/guest internal/text/saved
+	internal/course/definition internal/course/quiz internal/course/secret`)
 
-// IsPinned reports whether a file, given by its path in a clone, can change a grade.
-func IsPinned(name string) bool {
+// grader is covered as a whole, so that a new or renamed package in it cannot be forgotten.
+const grader = "pkg/internal/grading/"
+
+// bystanders are the folders in grader that decide no grade.
+var bystanders = strings.Fields("mutation oral report similar validate")
+
+// nodeHelpers is the only file of package lesson that a submission can use.
+const nodeHelpers = "pkg/lesson/node.go"
+
+// isPinned reports whether a file, given by its path in a clone, can change a grade.
+func isPinned(name string) bool {
 	isCode := strings.HasSuffix(name, ".go") && !strings.HasSuffix(name, "_test.go") || path.Base(name) == "answers.json"
 	if !isCode || strings.Contains(name, "/testdata/") || strings.Contains(name, "/_") {
 		return false
 	}
+	if inner, isGrader := strings.CutPrefix(name, grader); isGrader {
+		top, _, _ := strings.Cut(inner, "/")
+		return !slices.Contains(bystanders, top)
+	}
 	inner, isExercise := strings.CutPrefix(name, "pkg/exercise/")
 	top, _, _ := strings.Cut(inner, "/")
 	return isExercise && (top == "internal" || slices.Contains(exercises, top)) ||
-		slices.Contains(packages, strings.TrimPrefix(path.Dir(name), "pkg/")) || name == "pkg/lesson/node.go"
+		slices.Contains(packages, strings.TrimPrefix(path.Dir(name), "pkg/")) || name == nodeHelpers
 }
 
 // prefix begins a fingerprint.
@@ -47,7 +59,7 @@ const prefix = "checks-"
 func fingerprint(sources fs.FS) (string, error) {
 	sum := sha256.New()
 	err := layout.Walk(sources, "pkg", func(name string, _ fs.DirEntry) error {
-		if !IsPinned(name) {
+		if !isPinned(name) {
 			return nil
 		}
 		content, err := fs.ReadFile(sources, name)

@@ -108,7 +108,7 @@ func (p Program) changedSince(words []string) string {
 		return ""
 	}
 	all := p.git("diff", "--name-only", commit, "--", "pkg") + p.git("ls-files", "--others", "--", "pkg")
-	switch names := slices.DeleteFunc(strings.Split(all, "\n"), func(name string) bool { return !IsPinned(name) }); len(names) {
+	switch names := slices.DeleteFunc(strings.Split(all, "\n"), func(name string) bool { return !isPinned(name) }); len(names) {
 	case 0:
 		return ""
 	case 1:

@@ -14,7 +14,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
-func TestOnlyWhatDecidesGradesIsPinned(t *testing.T) {
+func TestOnlyWhatDecidesGradesisPinned(t *testing.T) {
 	p := Program{Root: t.TempDir(), Version: bundle.Version{Name: "v1.0.0"}}
 	write := func(name, text string) {
 		name = filepath.Join(p.Root, name)
@@ -40,11 +40,16 @@ func TestOnlyWhatDecidesGradesIsPinned(t *testing.T) {
 		}
 	}
 	p.Version.Name = "v1.0.1+dirty"
-	for _, name := range []string{"notebooks/03-retries.ipynb", "pkg/lesson/cards/cards.go", "pkg/exercise/ring/ring.go", "pkg/course/course.go", "pkg/sim/sim_test.go"} {
+	for _, name := range []string{"notebooks/03-retries.ipynb", "pkg/lesson/tour/tour.go", "pkg/exercise/ring/ring.go", "pkg/course/course.go", "pkg/sim/sim_test.go"} {
 		write(name, "changed")
 	}
 	write(check, "package warmup\r\n\r\n// This is new.\r\nconst runs = 20\r\n")
 	expect("changes to lessons, comments and own exercises", true)
+	for _, name := range []string{grader + "pipeline.go", grader + "rules/late.go", grader + "new/step.go"} {
+		write(name, "package grading")
+		expect("a change to "+name, false)
+		os.Remove(filepath.Join(p.Root, name))
+	}
 	p.Built = fstest.MapFS{check: {Data: []byte("package warmup\nconst runs = 2\n")}}
 	expect("building with another check", false)
 	write(check, "package warmup\nconst runs = 2\n")
@@ -74,17 +79,35 @@ func TestAVersionWithoutGitIsComparedByName(t *testing.T) {
 	}
 }
 
-// TestOurChecksAndTheirImportsArePinned keeps the lists in fingerprint.go complete.
+// TestEveryPinnedPathExists fails after a move, which would otherwise take code out of the fingerprint.
+func TestEveryPinnedPathExists(t *testing.T) {
+	patterns := []string{nodeHelpers}
+	for parent, names := range map[string][]string{"pkg/exercise/": exercises, "pkg/": packages, grader: bystanders} {
+		for _, name := range names {
+			patterns = append(patterns, parent+name+"/*.go")
+		}
+	}
+	for _, pattern := range patterns {
+		if files, _ := filepath.Glob("../../../../" + pattern); len(files) == 0 {
+			t.Errorf("there is no %s: correct fingerprint.go", pattern)
+		}
+	}
+}
+
+// TestOurChecksAndTheirImportsArePinned keeps the lists in fingerprint.go complete. It follows the
+// imports of the exercises, of the grader and of the rules.
 func TestOurChecksAndTheirImportsArePinned(t *testing.T) {
 	sample.Slow(t)
 	const module = "github.com/faultline-go/faultline/"
-	out, err := exec.Command("go", "list", "-deps", module+"pkg/course").Output()
+	out, err := exec.Command("go", "list", "-deps", module+"pkg/course", module+grader+"gradebook").Output()
 	if err != nil {
 		t.Fatal(err)
 	}
-	harmless := regexp.MustCompile(`^pkg/(course|chart|notebook|internal/(viewer|show|wording|catalog|convert|stats|atomicfile|network/verbs|classroom/added))\b`)
+	harmless := regexp.MustCompile(`^pkg/(course|chart|export|nb|lab/(notebook|carry)|internal/(viewer|source|system|catalog|` +
+		`text/(show|spelling|terminal|wording)|library/(claim|stats)|network/verbs|grading/similar|` +
+		`course/(added|handout|release|update|version)))`)
 	for name := range strings.FieldsSeq(string(out)) {
-		if dir, ours := strings.CutPrefix(name, module); ours && !IsPinned(dir+"/any.go") && !harmless.MatchString(dir) {
+		if dir, ours := strings.CutPrefix(name, module); ours && !isPinned(dir+"/any.go") && !harmless.MatchString(dir) {
 			t.Errorf("%s is not pinned: add it to fingerprint.go if it belongs to Faultline's course", dir)
 		}
 	}
