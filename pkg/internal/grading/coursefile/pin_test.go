@@ -105,7 +105,7 @@ func TestOurChecksAndTheirImportsArePinned(t *testing.T) {
 	}
 	harmless := regexp.MustCompile(`^pkg/(course|chart|export|nb|lab/(notebook|carry)|internal/(viewer|source|system|catalog|` +
 		`text/(show|spelling|terminal|wording)|library/(claim|stats)|network/verbs|grading/similar|` +
-		`course/(added|handout|release|update|version)))`)
+		`course/(added|handout|release|update|version)))\b`)
 	for name := range strings.FieldsSeq(string(out)) {
 		if dir, ours := strings.CutPrefix(name, module); ours && !isPinned(dir+"/any.go") && !harmless.MatchString(dir) {
 			t.Errorf("%s is not pinned: add it to fingerprint.go if it belongs to Faultline's course", dir)
