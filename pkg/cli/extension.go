@@ -14,7 +14,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
 	"github.com/faultline-go/faultline/pkg/experiment"
 	"github.com/faultline-go/faultline/pkg/game"
-	"github.com/faultline-go/faultline/pkg/internal/library/extension"
 	"github.com/faultline-go/faultline/pkg/internal/library/protocols"
 	"github.com/faultline-go/faultline/pkg/zoo"
 )
@@ -36,7 +35,7 @@ type Extension struct {
 // and replay, with the extension's definitions beside Faultline's. If a definition is
 // incomplete or its name is taken, it prints an error and returns 2. Calls must not overlap.
 func MainWith(x Extension, args []string, stdout, stderr io.Writer) int {
-	defer extension.Clear()
+	defer uninstall()
 	if err := x.install(); err != nil {
 		return exitCode(err, stderr)
 	}
@@ -51,29 +50,31 @@ func (x Extension) install() error {
 		if err := checkOwnExperiment(e); err != nil {
 			return fmt.Errorf("cli.Extension.Experiments[%d]: %w", i, err)
 		}
-		extension.Set(x.Experiments[:i+1])
+		experiment.Own = append(experiment.Own, e)
 	}
-	var setups []game.Setup
 	for _, name := range slices.Sorted(maps.Keys(x.Protocols)) {
 		s := x.Protocols[name]
 		if err := checkOwnProtocol(name, s); err != nil {
 			return fmt.Errorf("cli.Extension.Protocols[%q]: %w", name, err)
 		}
-		setups = append(setups, game.Setup{Name: name, Property: mainProperty(s), Service: s})
+		game.Own = append(game.Own, game.Setup{Name: name, Property: mainProperty(s), Service: s})
 	}
-	extension.Set(setups)
-	mutants := slices.Clone(x.Mutants)
-	for i := range mutants {
-		m := &mutants[i]
+	for i, m := range x.Mutants {
 		if right, found := x.Protocols[m.Protocol]; found && m.Right.New == nil {
 			m.Right = right
 		}
-		if err := x.checkMutant(*m); err != nil {
+		if err := x.checkMutant(m); err != nil {
 			return fmt.Errorf("cli.Extension.Mutants[%d]: %w", i, err)
 		}
-		extension.Set(mutants[:i+1])
+		zoo.Own = append(zoo.Own, m)
 	}
 	return nil
+}
+
+func uninstall() {
+	experiment.Own = nil
+	game.Own = nil
+	zoo.Own = nil
 }
 
 // mainProperty returns the property that a player is asked to break.

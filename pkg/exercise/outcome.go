@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/check"
-	"github.com/faultline-go/faultline/pkg/internal/library/steps"
 	"github.com/faultline-go/faultline/pkg/internal/text/wording"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -94,7 +93,7 @@ func (c Check) failed(s Submission, o Options, seed uint64, seen Outcome) check.
 	if len(again.trials) == 0 && outcome.Trace == nil && outcome.At == 0 {
 		failWithoutRun(&result, outcome.Message, c.Expect)
 	} else {
-		placeholders := again.reachedPlaceholders(outcome, len(s.Nodes), steps.From(&o), c.Name)
+		placeholders := again.reachedPlaceholders(outcome, len(s.Nodes), o.Steps, c.Name)
 		result.Fail(outcome.Message+again.lostWrite(outcome)+placeholders, c.Expect)
 	}
 	return result

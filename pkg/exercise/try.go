@@ -27,7 +27,7 @@ const patience = 10 * time.Second
 func (e *Exercise) Try(s Submission, o Options) check.Report { return e.try(s, o, patience) }
 
 func (e *Exercise) try(s Submission, o Options, patience time.Duration) check.Report {
-	steps.Of(e.Name).Attach(&o)
+	o.Steps = steps.Of(e.Name)
 	report := check.Report{Exercise: e.Name, Skipped: max(len(e.Checks)-len(e.selected(o)), 0)}
 	var attempts []*attempt
 	hung := false

@@ -25,7 +25,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/library/extension"
 	"github.com/faultline-go/faultline/pkg/internal/system/convert"
 )
 
@@ -58,8 +57,11 @@ type Metric struct {
 	Chance bool
 }
 
-// All returns all experiments, including those that were passed to cli.MainWith.
-func All() []*Experiment { return slices.Concat(all, extension.Get[*Experiment]()) }
+// Own holds the experiments that a program has passed to cli.MainWith, while that runs.
+var Own []*Experiment
+
+// All returns Faultline's experiments, followed by those in [Own].
+func All() []*Experiment { return slices.Concat(all, Own) }
 
 // Find returns the experiment with that name. If there is none, the error lists
 // the names that exist.

@@ -9,7 +9,6 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/consensus"
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
-	"github.com/faultline-go/faultline/pkg/internal/library/extension"
 	"github.com/faultline-go/faultline/pkg/internal/library/protocols"
 	"github.com/faultline-go/faultline/pkg/internal/text/wording"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -53,10 +52,13 @@ func (s Setup) protocolTitle() string {
 // builtIn reports whether the protocol is one of Faultline's.
 func (s Setup) builtIn() bool { return protocols.Find(s.Protocol()).Name != "" }
 
+// Own holds the protocols that a program has passed to cli.MainWith, while that runs.
+var Own []Setup
+
 // setups are all that can be played: each protocol before its mutants.
 func setups() []Setup {
 	var list []Setup
-	for _, s := range extension.Get[Setup]() {
+	for _, s := range Own {
 		s.Service = small(s.Service)
 		list = append(list, s)
 	}

@@ -12,7 +12,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
 	"github.com/faultline-go/faultline/pkg/explore"
-	"github.com/faultline-go/faultline/pkg/internal/library/extension"
 	"github.com/faultline-go/faultline/pkg/internal/system/convert"
 	"github.com/faultline-go/faultline/pkg/internal/text/wording"
 )
@@ -28,13 +27,16 @@ type Mutant struct {
 	Right    trial.Service // the same, without it
 }
 
-// All lists the mutants, protocol by protocol, and then those that were passed to cli.MainWith.
+// Own holds the mutants that a program has passed to cli.MainWith, while that runs.
+var Own []Mutant
+
+// All lists the mutants, protocol by protocol, and then those in [Own].
 func All() []Mutant {
 	var all []Mutant
 	for _, group := range groups {
 		all = append(all, group()...)
 	}
-	return append(all, extension.Get[Mutant]()...)
+	return append(all, Own...)
 }
 
 // Caught performs the mutant's run, and returns the verdict on the property that it

@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/course/added"
 	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 )
@@ -79,8 +78,8 @@ func neededFor(submissions []verdict.Submission, exercises []*exercise.Exercise)
 // Broken returns an error if the grader itself has failed on a submission.
 func Broken(reports []verdict.Report) error {
 	for _, r := range reports {
-		if own, _ := added.Of(&r); r.Broken && own.Problem != nil {
-			return own.Problem
+		if r.Broken && r.Own.Problem != nil {
+			return r.Own.Problem
 		}
 		if r.Broken {
 			return fmt.Errorf("%s: %s", r.Submission, r.Error)

@@ -93,7 +93,7 @@ func showScorecard(d scorecard.Design) error {
 	data, err := json.Marshal(scorecardScene{
 		Key:       key,
 		Question:  yourChainQuestion,
-		Controls:  live.Staging.Controls(),
+		Controls:  nb.ShownControls(),
 		Goals:     yourChainGoals(d, card.Total),
 		Scorecard: shown,
 	})

@@ -78,7 +78,7 @@ func replayDay(d scorecard.Design, name string, number int) (replay dayReplay, e
 	add("In the end:", fmt.Sprintf("Alice has stolen %s, and Carol has bought %s.",
 		[]string{"no bike", "one bike", "two bikes"}[len(day.Thefts)],
 		[]string{"both of hers", "only one of her two", "none"}[len(day.Refusals)]))
-	replay.Layouts, err = live.Staging.LayOut(casts)
+	replay.Layouts, err = nb.LayOut(casts)
 	return replay, err
 }
 

@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/library/attach"
+	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
@@ -72,15 +72,12 @@ type WrittenAnswer struct {
 	IsModel bool
 }
 
-// Attach makes an exercise carry the parts. Its copies also see later changes to them.
-func (p *Parts) Attach(e attach.Carrier) { attach.Set(e, p) }
-
-// Of returns the parts that an exercise, a source or a report carries. It returns false for the program's own exercises.
-func Of(c attach.Carrier) (Parts, bool) {
-	if p, ok := attach.Get(c).(*Parts); ok {
-		return *p, true
+// Of returns the parts that an exercise has in its field Own. It returns false for the program's own exercises.
+func Of(e *exercise.Exercise) (Parts, bool) {
+	if e.Own == nil {
+		return Parts{}, false
 	}
-	return Parts{}, false
+	return *e.Own.(*Parts), true
 }
 
 const module = "github.com/faultline-go/faultline/"

@@ -91,7 +91,7 @@ func TestCourseFileAsPeopleSaveIt(t *testing.T) {
 
 func TestAWrittenAnswerTakesItsShareFromTheChecks(t *testing.T) {
 	own := &exercise.Exercise{Name: "04y-cuts", Checks: []exercise.Check{{Points: 20}, {Points: 30}}}
-	new(added.Parts).Attach(own)
+	own.Own = new(added.Parts)
 	for settings, want := range map[string]int{"points: 10, written: 3": 7, "written: 10": 40, "written: 9, points: 10": 0, "written: 60": 0} {
 		c, err := parse("c", []byte("exercises: {04y: {"+settings+"}}"), []*exercise.Exercise{own})
 		if (err != nil) != (want == 0) || err == nil && c.Points()[own.Name] != want {

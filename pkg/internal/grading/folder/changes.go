@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/course/added"
 	"github.com/faultline-go/faultline/pkg/internal/grading/gradebook"
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
@@ -42,13 +41,12 @@ func resultsOf(reports []verdict.Report) (results []result) {
 	for _, r := range verdict.Best(reports) {
 		one := result{Student: r.Student, Name: nameOf(r), Exercise: r.Exercise, Points: noGrade, Most: r.MaxScore,
 			File: r.Submission, Lateness: r.Lateness, Team: r.Team, Score: r.Score, Penalty: r.Penalty, ByHand: r.ByHand}
-		own, _ := added.Of(&r)
-		one.Checks = own.Fingerprint
-		one.Given = own.Given
-		if own.Reader != nil && len(r.Checks) > 0 {
+		one.Checks = r.Own.Fingerprint
+		one.Given = r.Own.Given
+		if r.Own.Reader != nil && len(r.Checks) > 0 {
 			one.Written = r.MaxScore - r.Verdict().Max()
 		}
-		one.IsHeld = own.Problem != nil
+		one.IsHeld = r.Own.Problem != nil
 		if r.Unknown != "" {
 			one.Points = unknown
 		} else if r.Excused {

@@ -8,7 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/course/added"
 	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
 	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
@@ -39,9 +38,8 @@ func (b *Book) read(r verdict.Report, otherAssignment bool) work {
 	if w.isQuiz() && r.Quiz == nil { // only its name can tell whether an unreadable file is a resit
 		w.Resit = strings.Contains(path.Base(r.Submission), quiz.Graded.Name+"-resit")
 	}
-	own, _ := added.Of(&r)
 	switch reason := strings.TrimRight(strings.TrimLeft(strings.TrimPrefix(r.Error, r.Submission), ": "), "."); {
-	case r.Broken && own.Problem != nil:
+	case r.Broken && r.Own.Problem != nil:
 		w.Problem = "your notebook for this exercise cannot be used; correct it, and grade again"
 		w.Lack = rules.NoChecks
 	case r.Broken:

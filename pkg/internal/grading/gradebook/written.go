@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/course/added"
 	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
@@ -31,15 +30,14 @@ func (b *Book) addWrittenShares(verdicts []verdict.Report) []verdict.Report {
 
 // readAnswer finds the written answer in some work, if that has a share of the points.
 func (b *Book) readAnswer(w *work) {
-	own, _ := added.Of(&w.report)
-	if own.Reader == nil || b.Course.Listed(w.Exercise).Written == 0 {
+	if w.report.Own.Reader == nil || b.Course.Listed(w.Exercise).Written == 0 {
 		return
 	}
 	n, err := w.report.From.Read()
 	if err != nil {
 		return // its report says so
 	}
-	if answer := own.Reader.WrittenAnswer(n); answer.Text != "" {
+	if answer := w.report.Own.Reader.WrittenAnswer(n); answer.Text != "" {
 		w.answer = answer.Text
 		w.AnswerTag = answer.Tag
 		w.IsModelAnswer = answer.IsModel

@@ -45,7 +45,7 @@ func (o *Own) Earlier(dir string) *exercise.Exercise {
 		}
 	}
 	parts := &added.Parts{Blank: blank, Dir: filepath.Join(dir, "pkg", "exercise", path.Base(o.Package))}
-	parts.Attach(e)
+	e.Own = parts
 	return e
 }
 

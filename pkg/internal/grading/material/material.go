@@ -106,7 +106,7 @@ func (m *Material) standIn(name string, problem error, ours []*exercise.Exercise
 func newOwn(e exercise.Exercise, path string, problem error) *Own {
 	e.Checks = []exercise.Check{{Name: "all", Points: 100}}
 	own := &Own{Exercise: &e, Parts: &added.Parts{Problem: problem}, Path: path}
-	own.Attach(own.Exercise)
+	own.Exercise.Own = own.Parts
 	return own
 }
 
@@ -139,7 +139,7 @@ func (m *Material) add(path string, ours []*exercise.Exercise) error {
 	if own.Problem == nil {
 		own.Exercise = own.definition.Exercise
 		own.Reader = own.definition
-		own.Attach(own.Exercise)
+		own.Exercise.Own = own.Parts
 	}
 	return nil
 }

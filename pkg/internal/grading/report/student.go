@@ -5,7 +5,6 @@ import (
 	_ "embed"
 	"html/template"
 
-	"github.com/faultline-go/faultline/pkg/internal/course/added"
 	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
@@ -38,8 +37,7 @@ func (w work) Card() template.HTML {
 
 // HasWrittenShare reports whether the checks are worth only a part of the exercise's points.
 func (w work) HasWrittenShare() bool {
-	own, _ := added.Of(&w.Report)
-	return own.Reader != nil && len(w.Checks) > 0 && w.Verdict().Max() < w.MaxScore
+	return w.Own.Reader != nil && len(w.Checks) > 0 && w.Verdict().Max() < w.MaxScore
 }
 
 // OnlyByHand reports whether points were given by hand without any file, as for a quiz on paper.

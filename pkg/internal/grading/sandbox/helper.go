@@ -142,7 +142,7 @@ func (p *Program) judge(ctx context.Context, e *exercise.Exercise, s exercise.Su
 			return run(s, seed, record)
 		}
 		options := exercise.Options{First: o.first(c.Name), Runs: o.Runs}
-		steps.Of(e.Name).Attach(&options)
+		options.Steps = steps.Of(e.Name)
 		result := c.Judge(s, options)
 		if o.Lean && p.departed {
 			return errCold

@@ -13,7 +13,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/course/added"
 	"github.com/faultline-go/faultline/pkg/lab/program"
 )
 
@@ -57,9 +56,9 @@ func (w *Workshop) overlay(dir string, packages ...string) (flag string, err err
 
 // overlayFor is overlay for the build of one submission.
 func (w *Workshop) overlayFor(dir string, s Source, p parsed) (flag string, err error) {
-	if own, isAdded := added.Of(&s); isAdded { // a build constraint leaves out its checks
+	if s.Own.Dir != "" { // a build constraint leaves out its checks
 		replace := w.lessonOverlay()
-		maps.Copy(replace, own.Overlay(w.root, s.Package))
+		maps.Copy(replace, s.Own.Overlay(w.root, s.Package))
 		return writeOverlay(dir, replace)
 	}
 	if p.simulates {

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/library/attach"
+	"github.com/faultline-go/faultline/pkg/internal/course/added"
 	"github.com/faultline-go/faultline/pkg/lab/program"
 )
 
@@ -28,12 +28,9 @@ type Source struct {
 	Package string
 	// Debug makes a slightly larger program that can describe its fields and the lines that it runs; see Job.Debug.
 	Debug bool
-
-	//lint:ignore U1000 Package attach reaches it through an interface.
-	slot // the exercise's added.Parts, if it has any
+	// Own has the package of an instructor's exercise. It is zero for the program's own exercises.
+	Own added.Parts
 }
-
-type slot = attach.Slot
 
 // Refused is a submission's own fault, as one sentence for the student.
 type Refused struct {

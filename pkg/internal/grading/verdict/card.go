@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/course/added"
 	"github.com/faultline-go/faultline/pkg/internal/text/terminal"
 	"github.com/faultline-go/faultline/pkg/internal/text/wording"
 )
@@ -78,8 +77,8 @@ func (r Report) writeCheck(b *strings.Builder, c Check, diagram bool) {
 // secret away: with a seed, any word will do.
 func (r Report) again() string {
 	command := exercise.Program() + " grade " + terminal.Quote(r.Submission)
-	if own, _ := added.Of(&r); own.CourseFile != "" {
-		command += " --course " + terminal.Quote(own.CourseFile)
+	if r.Own.CourseFile != "" {
+		command += " --course " + terminal.Quote(r.Own.CourseFile)
 	}
 	if r.Secret {
 		command += " --secret WORD"

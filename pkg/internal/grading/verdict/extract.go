@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/course/added"
 	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
-	"github.com/faultline-go/faultline/pkg/internal/library/attach"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 	"github.com/faultline-go/faultline/pkg/lab/program"
 )
@@ -22,7 +22,7 @@ func Extract(n *notebook.Notebook, e *exercise.Exercise) (sandbox.Source, error)
 
 func extract(cells []cell, e *exercise.Exercise) (sandbox.Source, error) {
 	source := sandbox.Source{Roles: e.Roles, Functions: e.Functions, Package: e.Package}
-	attach.Copy(&source, e)
+	source.Own, _ = added.Of(e)
 	var skipped []string
 	for _, c := range cells {
 		if c.Err != nil {

@@ -19,7 +19,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/course/added"
 	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
 	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
-	"github.com/faultline-go/faultline/pkg/internal/library/attach"
 	"github.com/faultline-go/faultline/pkg/internal/source/bundle"
 	"github.com/faultline-go/faultline/pkg/internal/system/parallel"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
@@ -116,7 +115,7 @@ func (g *Grader) one(ctx context.Context, s Submission, known memory) Report {
 	r := g.judge(ctx, s, n, err, known)
 	e, unknown := exercise.Find(g.Exercises, r.Exercise)
 	if unknown == nil {
-		attach.Copy(&r, e)
+		r.Own, _ = added.Of(e)
 	}
 	if n != nil && unknown == nil && len(r.Checks) > 0 {
 		r.noteCells(readCells(n, e))

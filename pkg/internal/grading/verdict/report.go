@@ -6,11 +6,11 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/course/added"
 	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
 	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
 	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
-	"github.com/faultline-go/faultline/pkg/internal/library/attach"
 	"github.com/faultline-go/faultline/pkg/nb"
 )
 
@@ -63,18 +63,15 @@ type Report struct {
 	Broken bool `json:"-"`
 	// Secret says that a secret drew the runs: these were no public checks.
 	Secret bool `json:"-"`
+	// Own describes an instructor's exercise. It is zero for the program's own exercises.
+	Own added.Parts `json:"-"`
 
 	// Version is the version and commit of Faultline that gave the verdict.
 	Version string `json:"faultline_version,omitempty"`
 
 	stubbed bool // a part of an answer cell does not compile, and was replaced
 	repairs int  // how many declarations were replaced or left out
-
-	//lint:ignore U1000 Package attach reaches it through an interface.
-	slot // the exercise's added.Parts, if it has any
 }
-
-type slot = attach.Slot
 
 // Check is the verdict of one check.
 type Check struct {

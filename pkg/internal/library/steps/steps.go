@@ -6,8 +6,6 @@ import (
 	_ "embed"
 	"slices"
 	"strings"
-
-	"github.com/faultline-go/faultline/pkg/internal/library/attach"
 )
 
 // table has a line for each check cell: its exercise, its checks, and the functions of its Step.
@@ -37,15 +35,6 @@ func Of(exercise string) (list List) {
 			list = append(list, Step{strings.Fields(checks), strings.Fields(functions)})
 		}
 	}
-	return list
-}
-
-// Attach makes an exercise.Options carry the steps, since a check does not know its exercise.
-func (l List) Attach(options attach.Carrier) { attach.Set(options, l) }
-
-// From returns the steps that an exercise.Options carries, if any.
-func From(options attach.Carrier) List {
-	list, _ := attach.Get(options).(List)
 	return list
 }
 
