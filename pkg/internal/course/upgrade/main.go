@@ -89,6 +89,7 @@ type plan struct {
 	target     string // the course's commit
 	rest       string // the tree of next, with the contested and the merged files as in head
 
+	moves            moves
 	merged           tree // the new contents of other files that have uncommitted changes
 	hasAddedExercise bool // whether the reader has changed the list of exercises
 
@@ -102,6 +103,7 @@ func prepare(g *git, base, head, target string) (*plan, error) {
 	p := &plan{git: g, head: head, next: target, target: target, merged: tree{}, was: map[string]string{}, fresh: map[string][]byte{}}
 	g.succeeds("update-index", "-q", "--refresh") // it fails if a file has changed
 	before, ours, theirs := g.tree(base), g.tree(head), g.tree(target)
+	p.moves = g.moves(base, target)
 	staged, unstaged := g.changed("--cached"), g.changed()
 	p.hasAddedExercise = slices.Contains(g.changed(base), "pkg/course/course.go")
 	for _, name := range g.changed(base, target) {
@@ -166,6 +168,7 @@ func isCourseNotebook(name string) bool {
 // merge returns the files of a merge with the reader's own commits. A committed answer
 // stays committed, and so does an edit of a lesson if git can merge it.
 func (p *plan) merge(before, ours, theirs tree) (tree, error) {
+	before, ours = p.moves.follow(before, ours)
 	merged := tree{}
 	var conflicts []string
 	for _, side := range []tree{ours, theirs} {
@@ -181,7 +184,7 @@ func (p *plan) merge(before, ours, theirs tree) (tree, error) {
 				merged[name] = mine
 			case !isCourseNotebook(name):
 				var fits bool
-				if merged[name], fits = p.git.mergeFile(name, before[name], mine, latest); !fits {
+				if merged[name], fits = p.mergeFile(name, before[name], mine, latest); !fits {
 					conflicts = append(conflicts, name)
 				}
 			case p.hasOnlyBeenRun(name, mine):
@@ -203,7 +206,7 @@ func (p *plan) merge(before, ours, theirs tree) (tree, error) {
 // mergeLesson returns the course's version of a lesson with the reader's committed edits, or
 // without them if they do not fit.
 func (p *plan) mergeLesson(name string, base, mine, latest entry) entry {
-	merged, fits := p.git.mergeFile(name, base, mine, latest)
+	merged, fits := p.mergeFile(name, base, mine, latest)
 	if !fits {
 		return latest
 	}

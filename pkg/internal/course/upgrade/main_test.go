@@ -192,6 +192,53 @@ func TestUpgradeKeepsANewExercise(t *testing.T) {
 	}
 }
 
+func TestUpgradeFollowsMovedFiles(t *testing.T) {
+	const from, to, lines = "pkg/steps/steps.txt", "pkg/library/steps/steps.txt", "1\n2\n3\n4\n5\n6\n"
+	source := func(packages ...string) string {
+		text := "package course\n\nimport (\n"
+		for _, name := range packages {
+			text += fmt.Sprintf("\t\"github.com/faultline-go/faultline/pkg/%s\"\n", name)
+		}
+		return text + ")\n"
+	}
+	for name, keep := range map[string]func(repository){
+		"saved":     func(repository) {},
+		"added":     func(r repository) { r.git("add", "-A") },
+		"committed": repository.commit,
+		"partly committed": func(r repository) {
+			r.put(map[string]string{from: "old\n" + lines + "draft\n"})
+			r.commit()
+			r.put(map[string]string{from: "old\n" + lines + "mine\n"})
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := repository{t, t.TempDir()}
+			r.git("init", "-q", "-b", "course")
+			r.put(map[string]string{from: "old\n" + lines, "pkg/quiz/quiz.go": "package quiz\n", list: source("a", "quiz"), packageTable: "old"})
+			r.commit()
+			r.put(map[string]string{
+				from: "", to: "new\n" + lines, "pkg/quiz/quiz.go": "", "pkg/course/quiz/quiz.go": "package quiz\n",
+				list: source("a", "course/quiz"), packageTable: "",
+			})
+			r.commit()
+			r.git("checkout", "-q", "-b", "mine", "HEAD~")
+			r.put(map[string]string{from: "old\n" + lines + "mine\n", list: source("a", "b", "quiz"), packageTable: "mine"})
+			keep(r)
+			if err := upgrade(r.dir, "course", io.Discard); err != nil {
+				t.Fatal(err)
+			}
+			r.expect(map[string]string{from: "", to: "new\n" + lines + "mine\n", list: source("a", "b", "course/quiz"), packageTable: ""})
+			want := map[string]string{"committed": "", "partly committed": to}
+			if _, ok := want[name]; !ok {
+				want[name] = list + "\n" + to
+			}
+			if changed := r.git("diff", "--name-only", "HEAD"); changed != want[name] {
+				t.Errorf("the uncommitted changes are in %q, want %q", changed, want[name])
+			}
+		})
+	}
+}
+
 func TestAdviceAfterAConflictWorks(t *testing.T) {
 	r := behind(t)
 	r.put(map[string]string{"pkg/a.go": "mine", "pkg/new.go": "mine"})

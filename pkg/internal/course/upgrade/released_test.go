@@ -15,7 +15,7 @@ import (
 // The documented command takes a used clone of a release to the last commit of this repository.
 func TestUpgradeFromTheRelease(t *testing.T) {
 	sample.Slow(t)
-	for _, release := range []string{"7caf8003", "03a3186e", "7866d0fa", "0c77fe24", "85d0e9af", "4a4bc7aa"} {
+	for _, release := range []string{"7caf8003", "03a3186e", "7866d0fa", "0c77fe24", "85d0e9af", "4a4bc7aa", "b5dc9634"} {
 		t.Run(release, func(t *testing.T) { upgradeFrom(t, release) })
 	}
 }

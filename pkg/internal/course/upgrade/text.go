@@ -8,21 +8,32 @@ import (
 	"strings"
 )
 
-// generatedList is a file that releases up to 7caf8003 rewrote for each new exercise.
-// It holds nobody's work, so it may leave the course even if the reader has changed it.
-const generatedList = "embedded.go"
+// generatedList is a file that releases up to 7caf8003 rewrote for each new exercise, and packageTable
+// is one in which those up to b5dc9634 needed a row for each new package.
+const (
+	generatedList = "embedded.go"
+	packageTable  = "pkg/internal/layout/table.go"
+)
+
+// isObsolete reports whether a file holds nobody's work, so that it may leave the course even if
+// the reader has changed it.
+func isObsolete(name string) bool { return name == generatedList || name == packageTable }
 
 // mergeFile merges two versions of a file that is not a notebook, and reports whether they fit together.
-func (g *git) mergeFile(name string, base, mine, latest entry) (entry, bool) {
+func (p *plan) mergeFile(name string, base, mine, latest entry) (entry, bool) {
+	g := p.git
 	switch {
-	case mine == base, name == generatedList && latest == entry{}:
+	case mine == base, isObsolete(name) && latest == entry{}:
 		return latest, true
 	case latest == base, latest == mine:
 		return mine, true
 	case !base.isRegular() || !mine.isRegular() || !latest.isRegular():
 		return entry{}, false
 	}
-	text, isClean := g.mergeText(base, mine, latest)
+	text, isClean := g.mergeText(g.content(base), g.content(mine), g.content(latest))
+	if !isClean && strings.HasSuffix(name, ".go") {
+		text, isClean = g.mergeText(p.moves.correctImports(g.content(base)), p.moves.correctImports(g.content(mine)), g.content(latest))
+	}
 	if !isClean {
 		return entry{}, false
 	}
@@ -34,15 +45,15 @@ func (g *git) mergeFile(name string, base, mine, latest entry) (entry, bool) {
 }
 
 // mergeText merges line by line. A binary file counts as a conflict.
-func (g *git) mergeText(base, mine, latest entry) (text string, isClean bool) {
+func (g *git) mergeText(base, mine, latest []byte) (text string, isClean bool) {
 	dir, err := os.MkdirTemp("", "faultline-upgrade-")
 	if err != nil {
 		g.err = err
 		return "", false
 	}
 	defer os.RemoveAll(dir)
-	for name, e := range map[string]entry{"base": base, "mine": mine, "latest": latest} {
-		if err := os.WriteFile(filepath.Join(dir, name), g.content(e), 0o600); err != nil {
+	for name, content := range map[string][]byte{"base": base, "mine": mine, "latest": latest} {
+		if err := os.WriteFile(filepath.Join(dir, name), content, 0o600); err != nil {
 			g.err = err
 		}
 	}
@@ -61,7 +72,7 @@ func (p *plan) mergeUncommitted(ours, next tree, staged, unstaged []string) erro
 		if err != nil || isCourseNotebook(name) || ours[name] == next[name] {
 			continue
 		}
-		if slices.Contains(staged, name) && slices.Contains(unstaged, name) && name != generatedList {
+		if slices.Contains(staged, name) && slices.Contains(unstaged, name) && !isObsolete(name) {
 			return changedSinceAdd(name)
 		}
 		names = append(names, name)
@@ -72,16 +83,30 @@ func (p *plan) mergeUncommitted(ours, next tree, staged, unstaged []string) erro
 	saved := g.tree(g.writeTree(ours, names...))
 	var conflicts []string
 	for _, name := range names {
-		merged, fits := g.mergeFile(name, ours[name], saved[name], next[name])
+		to := p.newPath(name, next)
+		merged, fits := p.mergeFile(to, ours[name], saved[name], next[to])
 		if !fits {
 			conflicts = append(conflicts, name)
 		}
-		p.merged[name] = merged
+		p.merged[name] = entry{}
+		p.merged[to] = merged
 	}
 	if g.err != nil || len(conflicts) == 0 {
 		return g.err
 	}
 	return fmt.Errorf("your changes to %s conflict with the course's. %s", strings.Join(conflicts, ", "), p.setAside())
+}
+
+// newPath returns where a file is after the upgrade. It does not follow a move onto a file of the reader's.
+func (p *plan) newPath(name string, next tree) string {
+	to, hasMoved := p.moves.files[name]
+	if !hasMoved || next[name] != (entry{}) {
+		return name
+	}
+	if _, err := os.Lstat(filepath.Join(p.git.dir, to)); err == nil {
+		return name
+	}
+	return to
 }
 
 // setAside returns the advice for uncommitted work that is in the way.
