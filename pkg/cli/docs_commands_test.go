@@ -21,7 +21,7 @@ const commandsIntroduction = `# Commands
 
 In a clone, type ~go run .~ in place of ~faultline~. ~faultline help COMMAND~ prints the same text as this page.
 The exit code is 0 on success, 1 if a check fails or points are missing, and 2 for any other error.
-See also the [environment variables](formats.md) and the [superseded flags](compatibility.md).
+See also the [environment variables](formats.md).
 
 `
 

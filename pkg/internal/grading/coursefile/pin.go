@@ -49,7 +49,7 @@ func (p Program) Check(pinned string) error {
 	words := strings.FieldsFunc(pinned, func(r rune) bool { return strings.ContainsRune(" ()", r) })
 	if want := p.wanted(words); want != sum && (want != "" || !slices.ContainsFunc(words, p.isCalled)) {
 		return fmt.Errorf("the course uses Faultline %s, but this is %s, whose checks may give other grades%s. "+
-			"The section Instructors of docs/reference/compatibility.md lists the grades that each release has corrected. "+
+			"The section Instructors of CHANGELOG.md says what has changed. "+
 			"Return to the course's version, or change this line to \"version: %s\"",
 			pinned, p.Version, p.changedSince(words), p.line(sum))
 	}

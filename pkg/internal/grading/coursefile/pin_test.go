@@ -57,12 +57,12 @@ func TestOnlyWhatDecidesGradesisPinned(t *testing.T) {
 }
 
 func TestAnUpgradeLeadsToTheCorrectedGrades(t *testing.T) {
-	const root, page, section = "../../../..", "docs/reference/compatibility.md", "Instructors"
+	const root, page, section = "../../../..", "CHANGELOG.md", "Instructors"
 	err := Program{Root: root}.Check("v1.0.0 checks-000000000000")
 	if err == nil || !strings.Contains(err.Error(), section+" of "+page) {
 		t.Errorf("the message is: %v", err)
 	}
-	if text, _ := os.ReadFile(filepath.Join(root, page)); !strings.Contains(string(text), "\n## "+section+"\n") {
+	if text, _ := os.ReadFile(filepath.Join(root, page)); !strings.Contains(string(text), "\n### "+section+"\n") {
 		t.Errorf("%s has no section %s", page, section)
 	}
 }
