@@ -19,8 +19,6 @@ import (
 // handPath returns the file into which the instructor is to write points by hand, or "".
 func (f gradeFlags) handPath(plan coursefile.Course) string {
 	switch {
-	case f.byHand != "" && f.byHand != none:
-		return f.byHand
 	case plan.ByHand.Text != "":
 		return plan.ByHand.Text
 	case f.feedback != "":
@@ -29,11 +27,11 @@ func (f gradeFlags) handPath(plan coursefile.Course) string {
 	return ""
 }
 
-// readByHand reads the points by hand. They come from --by-hand, from the course file's table,
-// from the folder of --feedback, and from the files that earlier runs have used for these
-// submissions, so that no flag undoes an appeal by being given or left out.
+// readByHand reads the points by hand. They come from the course file's table, from the folder
+// of --feedback, and from the files that earlier runs have used for these submissions, so that
+// no flag undoes an appeal by being given or left out.
 func (f gradeFlags) readByHand(h setup.Home, plan coursefile.Course, submissions []string, stderr io.Writer) (files []grading.HandFile, err error) {
-	if f.byHand == none || f.seed != 0 {
+	if f.seed != 0 {
 		return nil, nil
 	}
 	add := func(path string, remembered bool) {
@@ -41,7 +39,6 @@ func (f gradeFlags) readByHand(h setup.Home, plan coursefile.Course, submissions
 			files = append(files, grading.HandFile{Path: path, Remembered: remembered})
 		}
 	}
-	add(f.handPath(plan), false)
 	add(plan.ByHand.Text, false)
 	if f.feedback != "" {
 		add(filepath.Join(f.feedback, report.MarksFile), false)
@@ -50,12 +47,8 @@ func (f gradeFlags) readByHand(h setup.Home, plan coursefile.Course, submissions
 		add(fromHere(path), true)
 	}
 	for i, file := range files {
-		_, err := os.Stat(file.Path)
-		switch {
-		case err == nil || f.feedback != "" && !file.Remembered: // --feedback creates the file
-		case file.Path == f.byHand:
-			return nil, fmt.Errorf("the points by hand cannot be read: %w", err)
-		default:
+		willBeCreated := f.feedback != "" && !file.Remembered
+		if _, err := os.Stat(file.Path); err != nil && !willBeCreated {
 			fmt.Fprintf(stderr, "no points by hand are read from %s, because there is no such file\n", file.Path)
 		}
 		if files[i].Marks, err = report.ReadMarks(file.Path, slices.Concat(gradable, plan.Added)); err != nil {

@@ -54,7 +54,7 @@ func (o office) byHand(f gradeFlags, courseTable, submissions string) (points []
 func tablesByHand(t *testing.T) office {
 	o := office{t, t.TempDir()}
 	o.write("course.csv", "student,exercise,points,comment\na,04b,20,Appeal granted.\nb,04b,,See me about the timer.\n")
-	o.write("oral.csv", "student,exercise,bonus\nb,04b,3\n")
+	o.write("oral/by-hand.csv", "student,exercise,bonus\nb,04b,3\n")
 	o.write("pages/by-hand.csv", "student,exercise,bonus\nc,04b,2\n")
 	o.write("in/.keep", "")
 	return o
@@ -62,10 +62,10 @@ func tablesByHand(t *testing.T) office {
 
 func TestTablesByHandAddUp(t *testing.T) {
 	o := tablesByHand(t)
-	for _, step := range [][2]string{{"oral.csv", "20 17 14"}, {"", "20 17 14"}, {"pages/by-hand.csv", "20 17 16"}, {"", "20 17 16"}} {
+	for _, step := range [][2]string{{"oral", "20 17 14"}, {"", "20 17 14"}, {"pages", "20 17 16"}, {"", "20 17 16"}} {
 		f := gradeFlags{}
 		if step[0] != "" {
-			f.byHand = o.path(step[0])
+			f.feedback = o.path(step[0])
 		}
 		if points, said := o.byHand(f, o.path("course.csv"), "in"); strings.Join(points, " ") != step[1] {
 			t.Errorf("with %q, the points are %s, not %s\n%s", step[0], points, step[1], said)
@@ -76,7 +76,7 @@ func TestTablesByHandAddUp(t *testing.T) {
 // TestTablesOfEarlierReleasesAreRemembered also moves the submissions.
 func TestTablesOfEarlierReleasesAreRemembered(t *testing.T) {
 	o := tablesByHand(t)
-	o.write(".faultline/by-hand.json", fmt.Sprintf("{%q: [%q]}", folder.Absolute(o.path("in")), folder.Absolute(o.path("oral.csv"))))
+	o.write(".faultline/by-hand.json", fmt.Sprintf("{%q: [%q]}", folder.Absolute(o.path("in")), folder.Absolute(o.path("oral/by-hand.csv"))))
 	points, _ := o.byHand(gradeFlags{}, "", "in")
 	o.has(strings.Join(points, " "), "14 17 14")
 	if err := os.Rename(o.path("in"), o.path("all")); err != nil {
@@ -84,7 +84,7 @@ func TestTablesOfEarlierReleasesAreRemembered(t *testing.T) {
 	}
 	for range 2 {
 		_, said := o.byHand(gradeFlags{}, o.path("course.csv"), "all")
-		o.has(said, "oral.csv is not used, although an earlier run used it and it has points by hand for 1 grade")
+		o.has(said, "oral/by-hand.csv is not used, although an earlier run used it and it has points by hand for 1 grade")
 	}
 }
 
@@ -94,15 +94,12 @@ func TestNoSequenceOfRunsDropsPointsSilently(t *testing.T) {
 		o, r := tablesByHand(t), sim.NewRand(seed)
 		counted := map[int]bool{}
 		for step := range 8 {
-			f := gradeFlags{
-				byHand:   []string{"", "", none, o.path("oral.csv"), o.path("course.csv")}[r.IntN(5)],
-				feedback: []string{"", "", o.path("pages")}[r.IntN(3)],
-			}
+			f := gradeFlags{feedback: []string{"", "", o.path("oral"), o.path("pages")}[r.IntN(4)]}
 			points, said := o.byHand(f, []string{"", o.path("course.csv")}[r.IntN(2)], []string{"in", "in/week1", "all"}[r.IntN(3)])
-			for i, table := range []string{"course.csv", "oral.csv", "by-hand.csv"} {
+			for i, table := range []string{"course.csv", "oral/by-hand.csv", "pages/by-hand.csv"} {
 				if points[i] != "14" {
 					counted[i] = true
-				} else if counted[i] && f.byHand != none && !strings.Contains(said, table+" is not used") {
+				} else if counted[i] && !strings.Contains(said, table+" is not used") {
 					t.Fatalf("seed %d, step %d: %s drops out\n%s", seed, step, table, said)
 				}
 			}

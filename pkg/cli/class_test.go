@@ -31,17 +31,19 @@ func TestPointsByHandSurviveAForgottenFlag(t *testing.T) {
 	o.run(1, "grade @/in --feedback @/pages")
 	table, said := o.run(1, "grade @/in --table")
 	o.has(table+said, "a,0\nb,95\n", "as an earlier run on these submissions did")
-	table, _ = o.run(1, "grade @/in --table --by-hand none")
+	if err := os.Rename(o.path("pages/by-hand.csv"), o.path("pages/unused.csv")); err != nil {
+		t.Fatal(err)
+	}
+	table, _ = o.run(1, "grade @/in --table")
 	o.has(table, "b,0\n")
-	_, said = o.run(2, "grade @/in --table --by-hand @/typo.csv")
-	o.has(said, "typo.csv")
 
 	o.write("class.csv", "id,name\na,Ann Ax\nb,Ben Bo\n")
 	o.write("named.csv", "name,exercise,points\nBen Bo,04b,70\n")
-	table, _ = o.run(1, "grade @/in --table --roster @/class.csv --by-hand @/named.csv")
+	o.write("course.yaml", "roster: class.csv\nby_hand: named.csv\n")
+	table, _ = o.run(1, "grade @/in --table --course @/course.yaml")
 	o.has(table, "b,Ben Bo,70\n")
 	o.write("named.csv", "student,name,exercise,points\na,Ben Bo,04b,70\n")
-	_, said = o.run(2, "grade @/in --table --roster @/class.csv")
+	_, said = o.run(2, "grade @/in --table --course @/course.yaml")
 	o.has(said, `line 2: "a" and "Ben Bo" are different students`)
 }
 
@@ -61,8 +63,8 @@ func TestCourseFileInTheClone(t *testing.T) {
 	script, _ := fs.ReadFile(archive, "run_autograder")
 	points, _ := fs.ReadFile(archive, "faultline/.faultline-points.json")
 	o.has(string(script)+string(points), termSecret, `"03a-exactly-once": 20`)
-	_, said := o.run(0, "release --nbgrader "+out+" --points 03a=40")
-	o.has(said+o.read(out+"/source/03a-exactly-once/03a-exactly-once.ipynb"), "grade will use the 20 points", "OutOf(40, ")
+	o.run(0, "release --nbgrader "+out)
+	o.has(o.read(out+"/source/03a-exactly-once/03a-exactly-once.ipynb"), "OutOf(20, ")
 
 	o.write("course.yaml", "\nversion: v0.0.1\n")
 	for _, command := range []string{"grade 03a", "release --students " + out + "/students", "site " + out + "/site"} {

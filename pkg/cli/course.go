@@ -22,19 +22,11 @@ import (
 	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
-// none is the value of --course and --by-hand that turns the file off.
+// none is the value of --course that turns the file off.
 const none = "none"
 
 func addCourseFlag(cmd *cobra.Command, path *string) {
 	cmd.Flags().StringVar(path, "course", "", "the course `file`, or none (default: course.yaml in this folder or in the clone)")
-}
-
-// hideSuperseded leaves flags out of the help, because a class's folder has files for the
-// same purpose. They keep working.
-func hideSuperseded(cmd *cobra.Command, names ...string) {
-	for _, name := range names {
-		cmd.Flags().Lookup(name).Hidden = true
-	}
 }
 
 // classCourse is a course file with the lessons and exercises that lie beside it.
@@ -84,7 +76,7 @@ func findCourse(h setup.Home, path string) (classCourse, error) {
 
 // openCourse reads the course file for a command that grades or releases, and checks its
 // version. Until done is called, the process runs in the course's time zone, because
-// flags, worksheets and Blackboard's file names all have times without a zone.
+// worksheets and Blackboard's file names have times without a zone.
 func openCourse(h setup.Home, path string, stderr io.Writer) (c classCourse, done func(), err error) {
 	if c, done, err = openCourseOfAnyVersion(h, path, stderr); err != nil || c.plan.Version.Text == "" {
 		return c, done, err

@@ -48,7 +48,6 @@ func TestGrade(t *testing.T) {
 		{[]string{right}, 0, "100 of 100 points", ""},
 		{[]string{right, wrong, "--csv"}, 1, ",nosync,,,,75,0,75,100,", ""},
 		{[]string{right, wrong, "--table"}, 1, "student_id,03a-exactly-once\nright,100\nnosync,75\n", ""},
-		{[]string{right, "--csv", "--late-penalty", "10"}, 2, "", "add --deadline"},
 		{[]string{right, wrong, "--exercise", "04a"}, 2, "", "there is no submission of 04a-clock-sync"},
 		{[]string{wrong}, 1, "replay: go run . grade", ""},
 		{[]string{wrong, "--seed", "1"}, 1, "        | ", ""},

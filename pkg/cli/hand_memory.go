@@ -63,7 +63,7 @@ func (f gradeFlags) rememberByHand(h setup.Home, plan coursefile.Course, files [
 		var keys []string
 		switch {
 		case file.Remembered:
-		case file.Path == plan.ByHand.Text && f.byHand != file.Path:
+		case file.Path == plan.ByHand.Text:
 			keys = []string{""}
 		default:
 			keys = convert.All(submissions, folder.Absolute)
@@ -89,7 +89,7 @@ func (f gradeFlags) rememberByHand(h setup.Home, plan coursefile.Course, files [
 // warnOfOtherTables names the remembered files that this run has not read, although they give
 // points for its grades. They are not used, because they may be those of another class.
 func (f gradeFlags) warnOfOtherTables(w io.Writer, h setup.Home, files []grading.HandFile, run *grading.Run) {
-	if !f.forClass() || f.byHand == none || f.seed != 0 {
+	if !f.forClass() || f.seed != 0 {
 		return
 	}
 	paths := slices.Concat(slices.Collect(maps.Values(readHandMemory(h)))...)
@@ -101,7 +101,8 @@ func (f gradeFlags) warnOfOtherTables(w io.Writer, h setup.Home, files []grading
 		}
 		marks, _ := report.ReadMarks(path, known) // a run that uses the file reports its mistakes
 		if fitting := run.Omitted(marks); fitting > 0 {
-			fmt.Fprintf(w, "%[1]s is not used, although an earlier run used it and it has points by hand for %[2]s of this run: add --by-hand %[1]s if they should count, or else rename the file\n",
+			fmt.Fprintf(w, "%s is not used, although an earlier run used it and it has points by hand for %s of this run: "+
+				"if they should count, put them in the table that the course file's by_hand names, or else rename the file\n",
 				fromHere(path), wording.Count(fitting, "grade"))
 		}
 	}

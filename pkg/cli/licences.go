@@ -10,10 +10,9 @@ import (
 
 func newLicences() *cobra.Command {
 	return &cobra.Command{
-		Use:     "licences",
-		Aliases: []string{"licenses"},
-		Short:   "Print Faultline's licence and those of the code that it includes",
-		Args:    cobra.NoArgs,
+		Use:   "licences",
+		Short: "Print Faultline's licence and those of the code that it includes",
+		Args:  cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			_, err := io.WriteString(cmd.OutOrStdout(), notices.Text)
 			return err

@@ -79,17 +79,8 @@ func (p progress) points() release.Points {
 	return points
 }
 
-// withOtherPoints is this folder's progress with other points for some exercises. What was
-// reached before counts in proportion. Nothing is written.
-func withOtherPoints(h setup.Home, points map[string]int) (progress, error) {
-	p, err := readProgress(h)
-	if err != nil {
-		return nil, err
-	}
-	return p.withPoints(points)
-}
-
 // withPoints returns a copy of the progress with other points for some exercises, ours or added ones.
+// What was reached before counts in proportion.
 func (p progress) withPoints(points map[string]int, added ...*exercise.Exercise) (progress, error) {
 	p = maps.Clone(p)
 	for name, n := range points {

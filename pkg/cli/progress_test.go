@@ -131,17 +131,18 @@ func TestScoresAreKept(t *testing.T) {
 func TestOtherPoints(t *testing.T) {
 	t.Chdir(changedClone(t, ""))
 	progress{"03a-exactly-once": {Best: 75}}.write(setup.Home{Root: "."})
-	said(t, 0, "release", "--points", "03a=20,04b=50")
-	for _, wrong := range []string{"03a=0", "03a=7", "03a=-20", "99x=20", "03a"} {
-		said(t, 2, "release", "--points", wrong)
+	for _, wrong := range []string{"03a: {points: 0}", "03a: {points: 7}", "03a: {points: -20}", "99x: {points: 20}"} {
+		putFile(t, "course.yaml", "exercises:\n  "+wrong+"\n")
+		said(t, 2, "release", "--check")
 	}
+	putFile(t, "course.yaml", "exercises:\n  03a: {points: 20}\n  04b: {points: 50}\n")
 	if s := said(t, 0, "list"); !strings.Contains(s, " 15 of 20 points") || !strings.Contains(s, " 0 of 50 points") {
 		t.Error(s)
 	}
 }
 
-// TestOtherPointsTravel follows them to Gradescope, to nbgrader, and into a class's
-// folder as git checks it out.
+// TestOtherPointsTravel follows the points that progress.json stores to Gradescope, to
+// nbgrader, and into a class's folder as git checks it out.
 func TestOtherPointsTravel(t *testing.T) {
 	t.Chdir(changedClone(t, ""))
 	out := t.TempDir()
@@ -151,7 +152,8 @@ func TestOtherPointsTravel(t *testing.T) {
 			t.Errorf("%s lacks %s (%v)", name, text, err)
 		}
 	}
-	said(t, 0, "release", "--gradescope", out+"/03a.zip", "--only", "03a", "--points", "03a=20")
+	putFile(t, ".faultline/progress.json", `{"03a-exactly-once": {"best": 0, "hints": 0, "worth": 20}}`)
+	said(t, 0, "release", "--gradescope", out+"/03a.zip", "--only", "03a")
 	packed, err := zip.OpenReader(out + "/03a.zip")
 	if err != nil {
 		t.Fatal(err)
@@ -163,7 +165,6 @@ func TestOtherPointsTravel(t *testing.T) {
 	said(t, 2, "release", "--nbgrader", out)
 	holds(os.DirFS(out), "source/03a-exactly-once/03a-exactly-once.ipynb", "OutOf(20, ")
 
-	said(t, 2, "release", "--students", out, "--points", "03a=50") // refused: 03a keeps its 20 points
 	said(t, 0, "release", "--students", out+"/class", "--only", "03a")
 	t.Chdir(out + "/class")
 	holds(os.DirFS("."), firstExercise, "OutOf(20, ")

@@ -33,7 +33,8 @@ func TestQuestionsOnOwnCodeAndTheirMarks(t *testing.T) {
 	o.has(key, "Lines that run", "No page.", "They do not show who wrote it.")
 
 	o.write("oral/marks.csv", strings.Replace(o.read(o.path("oral/marks.csv")), "own02a,,", "own02a,4.5,", 1))
-	table, said := o.run(1, "grade @/in --roster @/class.csv --table --by-hand @/oral/marks.csv --feedback @/pages")
+	o.write("course.yaml", "roster: class.csv\nby_hand: oral/marks.csv\n")
+	table, said := o.run(1, "grade @/in --course @/course.yaml --table --feedback @/pages")
 	o.has(table, "02a-failure-detector,own02a,Final Points\n", "anna@example.org,100,4.5,104.5\n", "ben@example.org,,,\n")
 	o.lacks(said, "not used")
 	o.lacks(said, "(own02a)")
@@ -43,9 +44,9 @@ func TestQuestionsOnOwnCodeAndTheirMarks(t *testing.T) {
 	o.lacks(o.read(o.path("pages/class.html")), "<h2>own02a")
 
 	// Commit 7caf8003 wrote marks that adjust the exercise's points.
-	o.write("old.csv", "student,name,exercise,points,bonus,comment\n17,Anna Berg,02a-failure-detector,,-7,\n")
-	table, _ = o.run(1, "grade @/in --roster @/class.csv --table --by-hand @/old.csv")
-	o.has(table, "anna@example.org,93,4.5,97.5\n") // the first table is remembered
+	o.write("pages/by-hand.csv", "student,name,exercise,points,bonus,comment\n17,Anna Berg,02a-failure-detector,,-7,\n")
+	table, _ = o.run(1, "grade @/in --course @/course.yaml --table --feedback @/pages")
+	o.has(table, "anna@example.org,93,4.5,97.5\n") // both tables count
 }
 
 func TestQuestionsAreOnTheAttemptThatCounts(t *testing.T) {

@@ -35,7 +35,6 @@ type releaseFlags struct {
 	check                                  bool
 	students, autograder, nbgrader, secret string
 	only                                   []string
-	points                                 map[string]int
 	course                                 string
 	classCourse                            // once the course file has been read
 }
@@ -55,12 +54,9 @@ func newRelease() *cobra.Command {
 	cmd.Flags().StringVar(&f.autograder, "gradescope", "", "write a Gradescope autograder to a `file`, for the one exercise that --only names")
 	cmd.Flags().StringVar(&f.secret, "secret", "", "make Gradescope grade with this `word`: see grade --secret")
 	cmd.Flags().StringSliceVar(&f.only, "only", nil, "the exercises that the class gets, such as 03a,04b,10a (default: those of the course file, or all)")
-	cmd.Flags().StringToIntVar(&f.points, "points", nil, "what exercises are worth from now on, here and in the class's folder, such as 03a=20,10a=50")
 	cmd.Flags().StringVar(&f.nbgrader, "nbgrader", "", "write the solutions, with their points, as assignments into the `folder` of an nbgrader course")
 	addCourseFlag(cmd, &f.course)
 	cmd.MarkFlagsMutuallyExclusive("check", "students", "gradescope", "nbgrader")
-	cmd.MarkFlagsMutuallyExclusive("check", "points")
-	hideSuperseded(cmd, "points")
 	return cmd
 }
 
@@ -96,38 +92,22 @@ func (f releaseFlags) release(cmd *cobra.Command) error {
 	if err := f.checkOwn(); err != nil {
 		return err
 	}
-	saved, err := withOtherPoints(h, f.points)
+	saved, err := readProgress(h)
 	if err != nil {
 		return err
 	}
 	here, err := withCoursePoints(saved, plan)
-	if err == nil {
-		here, err = here.withPoints(f.points)
-	}
 	if err == nil {
 		err = f.write(cmd, h, here)
 	}
 	if err == nil && f.nbgrader != "" && len(f.only) == 0 {
 		noteAddedInHandout(cmd.ErrOrStderr())
 	}
-	if err != nil || len(f.points) == 0 {
-		return err
-	}
-	for _, e := range plan.Exercises {
-		if e.Points != 0 && e.Points-e.Written != here[e.Name].Worth {
-			fmt.Fprintf(cmd.ErrOrStderr(), "%s was released with %d points, but grade will use the %d points of %s: change them there too\n", e.Name, here[e.Name].Worth, e.Points, plan.Path)
-		}
-	}
-	return saved.write(h) // last, so that a refused release changes no grades
+	return err
 }
 
 // checkOwn objects to the flags that do not work with a class's own exercises.
 func (f releaseFlags) checkOwn() error {
-	for name := range f.points {
-		if err := refuseOwn(f.plan, "so set its points in the course file", name); err != nil {
-			return err
-		}
-	}
 	if f.autograder+f.nbgrader == "" {
 		return nil
 	}

@@ -50,6 +50,6 @@ func TestForgottenCopyIsNamed(t *testing.T) {
 	}
 	write()
 	pages := filepath.Join(t.TempDir(), "pages")
-	said(t, 1, "grade", dir, "--feedback", pages, "--by-hand", "none")
+	said(t, 1, "grade", dir, "--feedback", pages)
 	expect(readText(t, filepath.Join(pages, "students", "ada.html")), fmt.Sprintf("cell [%d]", 20+answer), fmt.Sprintf("cell [%d]", 20+len(code)))
 }

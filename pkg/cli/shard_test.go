@@ -91,8 +91,8 @@ func TestShardsOfAClassMerge(t *testing.T) {
 	}
 	o.write("parts/again.json", o.read(o.path("parts/2.json")))
 
-	for _, format := range []string{"--table --feedback @/pages", "--csv", "--json", ""} {
-		want, wantSaid := o.run(1, command+" --by-hand none "+format)
+	for _, format := range []string{"--csv", "--json", "", "--table --feedback @/pages"} {
+		want, wantSaid := o.run(1, command+" "+format)
 		var wantPages map[string]string
 		if strings.Contains(format, "pages") {
 			wantPages = o.takeFolder("pages")
@@ -100,7 +100,7 @@ func TestShardsOfAClassMerge(t *testing.T) {
 			o.has(wantPages[o.path("pages/class.html")], "Ann Ax and team red")
 			o.has(wantPages[o.path("pages/students/Ann-Ax.html")], "<svg")
 		}
-		got, said := o.run(1, command+" --by-hand none --merge @/parts "+format)
+		got, said := o.run(1, command+" --merge @/parts "+format)
 		if got != want || said != o.path("parts/again.json")+" repeats shard 2/4, which counts once\n"+wantSaid {
 			t.Errorf("%s: merged\n%s%s\nwant\n%s%s", format, got, said, want, wantSaid)
 		}

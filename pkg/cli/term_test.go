@@ -156,7 +156,9 @@ func TestTerm(t *testing.T) {
 	}
 	o.has(said, "2 students lost points for lateness: Ben Bo, Cem Cu", "gives Ann Ax 42.5 of 50 points in 04b-lamport-clock instead of 40")
 
-	table, _ = o.run(1, "grade @/in --table --late-penalty 20 --deadline 04c=2026-11-30 --by-hand none"+course)
+	otherRules := strings.NewReplacer("percent_per_day: 10", "percent_per_day: 20", "2026-11-17", "2026-11-30", "by_hand: by-hand.csv\n", "")
+	o.write("course.yaml", otherRules.Replace(fmt.Sprintf(termCourse, pinned)))
+	table, _ = o.run(1, "grade @/in --table"+course)
 	o.has(table, "ann@example.org;40;0;40\n", "ben@example.org;30;100;130\n", "cem@example.org;50;100;150\n")
 }
 

@@ -101,7 +101,7 @@ func (r *Run) explainUngraded(file HandFile, m report.Mark) bool {
 // explainUsed reports what may be surprising about the lines of a file that give something.
 func (r *Run) explainUsed(file HandFile, used report.Marks) {
 	if file.Remembered && len(used) > 0 {
-		r.Notices.Note("using the points by hand in %s, as an earlier run on these submissions did (--by-hand none leaves them out)", file.Path)
+		r.Notices.Note("using the points by hand in %s, as an earlier run on these submissions did (rename the file to leave them out)", file.Path)
 	}
 	if slices.ContainsFunc(used, adjustsBySign) {
 		r.Notices.Note("%s: points with a sign, such as +5, adjust the result; only points without a sign replace it; spreadsheets drop the +, so prefer a column called bonus", file.Path)

@@ -7,8 +7,6 @@ package grading
 
 import (
 	"context"
-	"errors"
-	"fmt"
 	"slices"
 	"time"
 
@@ -29,11 +27,8 @@ type Request struct {
 	// Only names the exercises of this run. If it is empty, the submissions decide.
 	Only []string
 
-	// Roster, Deadlines, Percent and FileTimes override the course file where they are set.
-	Roster    string
-	Deadlines []string
-	Percent   *float64
-	FileTimes *bool
+	// Roster overrides the course file's if it is set.
+	Roster string
 
 	// OneStudent takes all submissions for those of the same student.
 	OneStudent bool
@@ -81,43 +76,20 @@ func (r *Run) options() (o gradebook.Options, err error) {
 	if len(o.Asked) > 1 {
 		o.Class.Only = nil
 	}
-	if o.Class.Late, err = q.late(); err == nil {
-		err = r.lists.readAll(&o, q.Roster)
-	}
+	o.Class.Late = lateRule(q.Course)
+	err = r.lists.readAll(&o, q.Roster)
 	return o, err
 }
 
-// late returns the deadlines and the late rule. A --deadline for all exercises replaces
-// all of the course file's deadlines.
-func (q Request) late() (roster.Late, error) {
-	late, err := roster.ParseLate(q.Deadlines, 0, func(name string) (string, error) {
-		e, err := exercise.Find(q.Exercises, name)
-		if err != nil {
-			return "", err
-		}
-		return e.Name, nil
-	})
-	if err != nil {
-		return late, err
-	}
-	for _, e := range q.Course.Exercises {
-		if late.Deadline(e.Name).IsZero() && !e.Deadline.IsZero() {
+// lateRule returns a course's deadlines, and what it costs to miss them.
+func lateRule(course coursefile.Course) roster.Late {
+	late := roster.Late{Percent: course.Percent, FileTimes: course.FileTimes, Deadlines: map[string]time.Time{}}
+	for _, e := range course.Exercises {
+		if !e.Deadline.IsZero() {
 			late.Deadlines[e.Name] = e.Deadline
 		}
 	}
-	late.Percent, late.FileTimes = q.Course.Percent, q.Course.FileTimes
-	if q.FileTimes != nil {
-		late.FileTimes = *q.FileTimes
-	}
-	if q.Percent != nil {
-		switch late.Percent = *q.Percent; {
-		case !(late.Percent >= 0 && late.Percent <= 100):
-			return late, fmt.Errorf("a late day costs %v percent of the points: give a number from 0 to 100", late.Percent)
-		case late.Percent > 0 && len(late.Deadlines) == 0:
-			return late, errors.New("late days cost points, but there is no deadline: add --deadline")
-		}
-	}
-	return late, nil
+	return late
 }
 
 // Collect finds the submissions at the paths, and the earlier commits that could earn more.

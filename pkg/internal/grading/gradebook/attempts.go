@@ -146,7 +146,7 @@ func (b *Book) when(w *work, entries []roster.Entry) rules.When {
 		return b.committed(*r)
 	case r.Clock == byFile && !b.Class.Late.FileTimes && b.dated(r.Exercise):
 		r.HandedIn, r.Clock = time.Time{}, ""
-		return rules.When{Doubt: "only the time of the file is known, and copying changes it (" + b.howToDate("--file-times makes it count") + ")"}
+		return rules.When{Doubt: "only the time of the file is known, and copying changes it (" + b.howToDate("file_times: true under late in the course file makes it count") + ")"}
 	case r.Clock == byFile:
 		return rules.When{Evidence: rules.Exact, At: r.HandedIn, Source: "the time of the file"}
 	case r.Clock == canvas && r.From.Origin.Late:

@@ -83,7 +83,7 @@ func TestAMailedFileKeepsItsOwnTime(test *testing.T) {
 		t.put(student+"/04b", 100)
 		t.must(os.Chtimes(filepath.Join(t.dir, "in", student, "04b.ipynb"), time.Time{}, noon(day)))
 	}
-	t.expect("04b", "|100|", "it did not come through Moodle", "--file-times")
+	t.expect("04b", "|100|", "it did not come through Moodle", "file_times: true")
 	t.times = []Time{}
 	t.expect("04b", "|100|", "enter its time in times.csv")
 	t.times = t.book.Record()

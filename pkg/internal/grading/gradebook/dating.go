@@ -45,7 +45,7 @@ func (b *Book) dateWork() {
 			w.When = rules.When{Evidence: rules.Exact, At: at, Source: "according to the " + byRecord}
 		case w.When.Evidence != rules.NoEvidence || !b.dated(w.Exercise) || slices.ContainsFunc(w.rows, isUnreadable):
 		case !w.isFromMoodle() && throughMoodle[w.Exercise]:
-			w.setRange(time.Time{}, b.Now, "it did not come through Moodle, so the worksheet's time is not its own; "+b.howToDate("set the file's time and use --file-times"))
+			w.setRange(time.Time{}, b.Now, "it did not come through Moodle, so the worksheet's time is not its own; "+b.howToDate("set the file's time, and write file_times: true under late in the course file"))
 		case b.lacksWorksheet(*w):
 			w.setRange(time.Time{}, b.Now, NoWorksheet)
 			w.When.Lack = rules.NoWorksheet

@@ -22,7 +22,7 @@ func TestFileTimesCountOnlyWhenAskedFor(test *testing.T) {
 	for name, day := range map[string]int{"a": 3, "b": 5} {
 		t.must(os.Chtimes(filepath.Join(t.dir, "in", name, "04b.ipynb"), time.Time{}, time.Date(2026, 11, day, 12, 0, 0, 0, time.Local)))
 	}
-	t.expect("04b", "100|80", "0 students lost points for lateness", "no late days are counted for 2 students", "--file-times")
+	t.expect("04b", "100|80", "0 students lost points for lateness", "no late days are counted for 2 students", "file_times: true")
 	t.course = strings.Replace(deadlines, "10}", "10, file_times: true}", 1)
 	t.expect("04b", "100|60", "1 student lost points for lateness: b")
 	for _, part := range []string{"2026-11-05 12:00", "the time of the file", "the deadline was 2026-11-03 23:59", "for 2 days is 20 points"} {

@@ -112,8 +112,7 @@ func (t *term) options() Options {
 	}
 	o := Options{Course: plan, Roster: read(plan.Roster.Text), Worksheets: map[string]*roster.List{}, Asked: t.asked, WholeClass: true, Table: true, Now: t.now, Times: t.times}
 	o.Class = verdict.Class{Exercises: exercises, List: o.Roster}
-	o.Class.Late, _ = roster.ParseLate(nil, 0, nil)
-	o.Class.Late.Percent, o.Class.Late.FileTimes = plan.Percent, plan.FileTimes
+	o.Class.Late = roster.Late{Percent: plan.Percent, FileTimes: plan.FileTimes, Deadlines: map[string]time.Time{}}
 	for _, e := range plan.Exercises {
 		o.Class.Late.Deadlines[e.Name], o.Worksheets[e.Name] = e.Deadline, read(e.Worksheet.Text)
 	}

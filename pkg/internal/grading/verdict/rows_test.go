@@ -31,7 +31,7 @@ func written(t *testing.T, err error, b *bytes.Buffer) []string {
 
 func TestCSV(t *testing.T) {
 	due := time.Date(2026, 11, 3, 12, 0, 0, 0, time.Local)
-	c := Class{Exercises: known, Late: roster.Late{Percent: 10, Deadlines: map[string]time.Time{"": due}}}
+	c := Class{Exercises: known, Late: roster.Late{Percent: 10, Deadlines: map[string]time.Time{known[0].Name: due}}}
 	checks := []Check{{Name: "perfect", Points: 100}}
 	e := known[0].Name
 	reports := c.Complete([]Report{
