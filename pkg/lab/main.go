@@ -7,6 +7,8 @@ package main
 
 import (
 	"context"
+	"errors"
+	"flag"
 	"io"
 	"os"
 	"os/signal"
@@ -25,13 +27,13 @@ func main() {
 
 func run(args []string, out io.Writer) error {
 	lab := labcommand.New()
-	help := lab.Flags.Bool("help", false, "help for "+name)
 	beforeDash, afterDash, err := parse(lab.Flags, args)
+	if errors.Is(err, flag.ErrHelp) {
+		printHelp(out, lab.Flags)
+		return nil
+	}
 	if err != nil {
 		return err
-	}
-	if *help {
-		return printHelp(out, lab.Flags)
 	}
 	if err := lab.Accept(beforeDash, afterDash); err != nil {
 		return err

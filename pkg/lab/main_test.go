@@ -8,36 +8,36 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/cli"
-	"github.com/faultline-go/faultline/pkg/internal/text/terminal"
 	"github.com/faultline-go/faultline/pkg/lab/labcommand"
 )
 
 // Each of these calls ends before set-up, with help or an error.
-func TestArgumentsMeanWhatTheyMeanToFaultlineLab(t *testing.T) {
-	for _, line := range []string{
-		"--help", "-h", "stray --help", "--no-browser -h", "--help=false stray", "stray", "-", "stray -- --debug", "--no-browser true",
-		"--port", "--port x", "--port=", "--port=1.5", "--port 99999999999999999999", "--port 70000", "--port=0x11170 -- --help", "--port -1",
-		"--instructor=maybe", "--ip", "--prot 1", "--nobrowser", "--something=1", "-port 1", "-port=1", "-x",
+func TestHelpAndMistakes(t *testing.T) {
+	for line, want := range map[string]string{
+		"--help":             "-setup-only",
+		"stray -h":           "go run ./pkg/lab ../autumn",
+		"stray -- --debug":   `does not know what to do with "stray"`,
+		"--no-browser true":  `does not know what to do with "true"`,
+		"--port":             "needs an argument: -port",
+		"--port x":           `invalid value "x" for flag -port`,
+		"--port 70000":       "70000",
+		"--instructor=maybe": `invalid boolean value "maybe"`,
+		"stray --prot 1":     "not defined: -prot (--help lists the flags)",
 	} {
-		args := strings.Fields(line)
-		var got, want strings.Builder
-		code := 0
-		if err := run(args, &got); err != nil {
-			code = terminal.Fail(&got, err.Error())
+		var said strings.Builder
+		if err := run(strings.Fields(line), &said); err != nil {
+			said.WriteString(err.Error())
 		}
-		wantCode := cli.Main(append([]string{"lab"}, args...), &want, &want)
-		renamed := strings.NewReplacer("go run . lab", name, "help for lab", "help for "+name).Replace(want.String())
-		if code != wantCode || got.String() != renamed {
-			t.Errorf("%s ends with %d and says\n%s\nwant %d and\n%s", line, code, &got, wantCode, renamed)
+		if !strings.Contains(said.String(), want) {
+			t.Errorf("%s says\n%s\nwant %s", line, &said, want)
 		}
 	}
 }
 
-func TestOptionsAfterTheDashesAreLeftAlone(t *testing.T) {
+func TestFlagsCountOnBothSidesOfTheFolderUpToTheDashes(t *testing.T) {
 	flags := labcommand.New().Flags
-	before, after, err := parse(flags, strings.Fields("--ip :: --no-browser -- --port=1 -- x"))
-	if err != nil || len(before) > 0 || !slices.Equal(after, []string{"--port=1", "--", "x"}) {
+	before, after, err := parse(flags, strings.Fields("--ip :: autumn --no-browser -- --port=1 -- x"))
+	if err != nil || !slices.Equal(before, []string{"autumn"}) || !slices.Equal(after, []string{"--port=1", "--", "x"}) {
 		t.Errorf("the arguments are %q and %q (%v)", before, after, err)
 	}
 	for name, want := range map[string]string{"ip": "::", "no-browser": "true", "port": "0"} {

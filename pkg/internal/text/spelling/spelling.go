@@ -1,7 +1,11 @@
 // Package spelling measures how similar two names are, for "did you mean" messages.
 package spelling
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/hbollon/go-edlib"
+)
 
 // Closest returns the name that was probably meant by what was typed, or "" if none is
 // close. It ignores the case of the typed text, and takes the beginning of a name for one
@@ -21,26 +25,6 @@ func Closest(typed string, names []string) string {
 	return closest
 }
 
-// Distance returns how many bytes must be inserted, deleted, replaced or swapped
+// Distance returns how many letters must be inserted, deleted, replaced or swapped
 // with a neighbour to turn a into b (the optimal string alignment distance).
-func Distance(a, b string) int {
-	rows := make([][]int, len(a)+1)
-	for i := range rows {
-		rows[i] = make([]int, len(b)+1)
-		for j := range rows[i] {
-			switch {
-			case i == 0 || j == 0:
-				rows[i][j] = i + j
-				continue
-			case a[i-1] == b[j-1]:
-				rows[i][j] = rows[i-1][j-1]
-				continue
-			}
-			rows[i][j] = 1 + min(rows[i-1][j-1], rows[i-1][j], rows[i][j-1])
-			if i > 1 && j > 1 && a[i-1] == b[j-2] && a[i-2] == b[j-1] {
-				rows[i][j] = min(rows[i][j], 1+rows[i-2][j-2])
-			}
-		}
-	}
-	return rows[len(a)][len(b)]
-}
+func Distance(a, b string) int { return edlib.OSADamerauLevenshteinDistance(a, b) }
