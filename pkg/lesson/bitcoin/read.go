@@ -8,7 +8,8 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/faultline-go/faultline/pkg/internal/text/saved"
+	encoding "golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 )
 
 // Line is a header and the number of the line on which it was found, counted from 1.
@@ -27,12 +28,14 @@ const (
 // ReadHeaders reads a text in which each header is written as 160 hexadecimal digits.
 // It does not check whether the headers are valid.
 //
-// The text may be in UTF-8 or UTF-16, with any line endings. Blank lines, comments that
-// begin with "# ", titles above the first header, quotes, the prefix 0x and other columns
-// such as a height are ignored. Several headers may follow each other on one line. For
-// any other line, the error gives the line's number and says what is wrong.
+// The text may be in UTF-8, or in UTF-16 with a byte order mark, with any line endings.
+// Blank lines, comments that begin with "# ", titles above the first header, quotes, the
+// prefix 0x and other columns such as a height are ignored. Several headers may follow each
+// other on one line. For any other line, the error gives the line's number and says
+// what is wrong.
 func ReadHeaders(file []byte) ([]Line, error) {
-	decoded, _ := saved.Text(file) // a guessed encoding cannot change hexadecimal digits
+	// The decoder never fails: what is no UTF-8 becomes U+FFFD, which counts as a separator.
+	decoded, _, _ := transform.Bytes(encoding.BOMOverride(encoding.UTF8.NewDecoder()), file)
 	text := strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(string(decoded))
 	var lines []Line
 	for i, line := range strings.Split(text, "\n") {
@@ -56,7 +59,7 @@ func ReadHeaders(file []byte) ([]Line, error) {
 }
 
 func isSeparator(r rune) bool {
-	return unicode.IsSpace(r) || strings.ContainsRune(",;|:=\"'“”‘’[]\ufeff\u200b\x1a", r)
+	return unicode.IsSpace(r) || strings.ContainsRune(",;|:=\"'“”‘’[]\ufeff\ufffd\u200b\x1a", r)
 }
 
 func isNotHex(r rune) bool { return !strings.ContainsRune("0123456789abcdefABCDEF", r) }

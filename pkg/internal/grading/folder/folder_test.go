@@ -80,7 +80,7 @@ func TestTimesKeepWhatTheInstructorWrote(t *testing.T) {
 	record[1].At = at
 	err = times.Save(record)
 	got, _ := os.ReadFile(f.Path(TimesFile))
-	if want := header + "ann;by e-mail;00a;2026-11-03 at 18:30;v12\r\nben;;00a;2026-11-03 at 18:30;v34\r\ncem;;00a;;v56\r\n"; err != nil || string(got) != want {
+	if want := utf8Mark + header + "ann;by e-mail;00a;2026-11-03 at 18:30;v12\r\nben;;00a;2026-11-03 at 18:30;v34\r\ncem;;00a;;v56\r\n"; err != nil || string(got) != want {
 		t.Errorf("the file is %q (%v)", got, err)
 	}
 	if err := times.Save(record); err == nil {

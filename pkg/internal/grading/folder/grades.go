@@ -60,5 +60,5 @@ func withMaximum(grades []byte, reports []verdict.Report) ([]byte, error) {
 		t.Rows[row] = append(t.Rows[row], strconv.Itoa(most))
 	}
 	t.Rows[0] = append(t.Rows[0], "Out of")
-	return t.Rewrite(grades)
+	return t.Rewrite()
 }

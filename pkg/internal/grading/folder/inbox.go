@@ -93,7 +93,7 @@ func holdsWork(path string) bool {
 		return false
 	}
 	data, _ := os.ReadFile(path) // a file that cannot be read is not recognised
-	data, _ = saved.Text(data)
+	data = saved.Notebook(data)
 	_, err := notebook.Parse(data)
 	return err == nil || notebook.WrongFile(data) != nil
 }

@@ -119,10 +119,7 @@ func (r *record) save(lines [][]string) error {
 		}
 		r.table.Rows = append(r.table.Rows, row)
 	}
-	data, err := r.table.Rewrite(r.content())
-	if err != nil && !errors.Is(err, table.ErrWorkbook) { // the file's encoding lacks a letter
-		data, err = r.table.Rewrite([]byte(utf8Mark))
-	}
+	data, err := r.table.Rewrite()
 	if err == nil {
 		err = Replace(r.path, r.file, data)
 	}

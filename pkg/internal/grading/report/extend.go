@@ -7,7 +7,7 @@ import (
 )
 
 // Extend returns a table of marks with an empty line for each report that has none. The file's
-// own bytes stay as they are. An empty file becomes a new table.
+// own text stays as it is. An empty file becomes a new table.
 func (c Class) Extend(file []byte) ([]byte, error) {
 	if len(file) == 0 {
 		file = []byte("\ufeffstudent,name,exercise,points,bonus,comment\n")
@@ -37,5 +37,5 @@ func (c Class) Extend(file []byte) ([]byte, error) {
 	if rows == nil {
 		return file, nil
 	}
-	return t.Append(file, rows)
+	return t.Append(rows)
 }

@@ -27,7 +27,9 @@ type Table struct {
 	// Warning describes a choice that the user should check. It is usually empty.
 	Warning string
 
-	known int // the number of known names in the header
+	isWorkbook bool
+	text       []byte // the decoded file, if it is no workbook
+	known      int    // the number of known names in the header
 	// numbers has the numbers that a workbook displays differently, by row and column.
 	numbers map[[2]int]string
 }
@@ -40,7 +42,9 @@ const maxTitleRows = 20
 func Read(data []byte, known func(name string) bool) (Table, error) {
 	switch {
 	case bytes.HasPrefix(data, []byte("PK\x03\x04")):
-		return readWorkbook(data, known)
+		t, err := readWorkbook(data, known)
+		t.isWorkbook = true
+		return t, err
 	case bytes.HasPrefix(data, []byte("\xd0\xcf\x11\xe0")):
 		return Table{}, errors.New("this is an old or encrypted Excel file: save it as .xlsx without a password, or export it as CSV")
 	}
@@ -59,7 +63,10 @@ func Read(data []byte, known func(name string) bool) (Table, error) {
 			best, problem = t, err
 		}
 	}
-	best.Marked, best.Guessed = bytes.HasPrefix(data, []byte("\ufeff")), guessed
+	if best.Header < 0 && strings.Contains(text, "\x00") {
+		return Table{}, errors.New("this is no text, or UTF-16 without a byte order mark: save it as CSV in UTF-8")
+	}
+	best.text, best.Marked, best.Guessed = decoded, bytes.HasPrefix(data, []byte(mark)), guessed
 	return best, problem
 }
 

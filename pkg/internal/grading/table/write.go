@@ -13,38 +13,36 @@ import (
 // formats could be lost.
 var ErrWorkbook = errors.New("a workbook is never changed")
 
-// Append returns the file from which the table was read, followed by more rows. They have
-// the file's separator, line ends and encoding, and no byte of the file changes.
-func (t Table) Append(file []byte, rows [][]string) ([]byte, error) {
-	text, _ := saved.Text(file)
-	more, err := t.lines(file, rows)
-	if err != nil || len(rows) == 0 {
-		return file, err
-	}
-	if !bytes.HasSuffix(text, []byte("\n")) && !bytes.HasSuffix(text, []byte("\r")) {
-		more = append([]byte(lineEnd(text)), more...)
-	}
-	more, err = saved.Like(file, more)
-	return slices.Concat(file, more), err
-}
+// mark begins every table that is written back, so that a spreadsheet recognises UTF-8.
+const mark = "\ufeff"
 
-// Rewrite returns the table's rows as a file with the separator, line ends and encoding of
-// the file from which it was read.
-func (t Table) Rewrite(file []byte) ([]byte, error) {
-	text, err := t.lines(file, t.Rows)
+// Append returns the text from which the table was read, followed by more rows with its
+// separator and line ends. The result is UTF-8 with a byte order mark.
+func (t Table) Append(rows [][]string) ([]byte, error) {
+	more, err := t.lines(rows)
 	if err != nil {
 		return nil, err
 	}
-	return encodeLike(file, text)
+	if !bytes.HasSuffix(t.text, []byte("\n")) && !bytes.HasSuffix(t.text, []byte("\r")) {
+		more = append([]byte(lineEnd(t.text)), more...)
+	}
+	return slices.Concat([]byte(mark), t.text, more), nil
 }
 
-// DeleteLines returns a CSV file without the lines, counted from 1, for which drop returns true.
-// It returns the file unchanged if the other lines' bytes cannot be kept.
+// Rewrite returns the table's rows with the separator and line ends of the file from which
+// it was read. The result is UTF-8 with a byte order mark.
+func (t Table) Rewrite() ([]byte, error) {
+	text, err := t.lines(t.Rows)
+	if err != nil {
+		return nil, err
+	}
+	return append([]byte(mark), text...), nil
+}
+
+// DeleteLines returns a CSV file without the lines, counted from 1, for which drop returns true,
+// as UTF-8 with a byte order mark. If no line is dropped, it returns the file unchanged.
 func DeleteLines(file []byte, drop func(number int, line string) bool) []byte {
 	text, _ := saved.Text(file)
-	if same, err := encodeLike(file, text); err != nil || !bytes.Equal(same, file) {
-		return file
-	}
 	var kept []byte
 	end := lineEnd(text)
 	for i, line := range bytes.SplitAfter(text, []byte(end[len(end)-1:])) {
@@ -52,31 +50,21 @@ func DeleteLines(file []byte, drop func(number int, line string) bool) []byte {
 			kept = append(kept, line...)
 		}
 	}
-	kept, _ = encodeLike(file, kept) // the whole text could be encoded
-	return kept
-}
-
-// encodeLike returns a text with the encoding and the byte order mark of a file.
-func encodeLike(file, text []byte) ([]byte, error) {
-	text, err := saved.Like(file, text)
-	for _, mark := range []string{"\ufeff", "\xff\xfe", "\xfe\xff"} {
-		if bytes.HasPrefix(file, []byte(mark)) {
-			text = append([]byte(mark), text...)
-		}
+	if len(kept) == len(text) {
+		return file
 	}
-	return text, err
+	return append([]byte(mark), kept...)
 }
 
-func (t Table) lines(file []byte, rows [][]string) ([]byte, error) {
-	if bytes.HasPrefix(file, []byte("PK\x03\x04")) {
+func (t Table) lines(rows [][]string) ([]byte, error) {
+	if t.isWorkbook {
 		return nil, ErrWorkbook
 	}
 	var out bytes.Buffer
 	w := csv.NewWriter(&out)
 	w.Comma = t.Separator
 	err := w.WriteAll(rows)
-	text, _ := saved.Text(file)
-	return bytes.ReplaceAll(out.Bytes(), []byte("\n"), []byte(lineEnd(text))), err
+	return bytes.ReplaceAll(out.Bytes(), []byte("\n"), []byte(lineEnd(t.text))), err
 }
 
 func lineEnd(text []byte) string {

@@ -3,7 +3,6 @@ package verdict
 import (
 	"archive/zip"
 	"bufio"
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -280,11 +279,11 @@ func isNotebook(open func() (io.ReadCloser, error)) bool {
 	defer file.Close()
 	r := bufio.NewReader(file)
 	head, _ := r.Peek(64)
-	if text, _ := saved.Text(head); !bytes.HasPrefix(bytes.TrimSpace(text), []byte("{")) {
+	if !saved.LooksLikeNotebook(head) {
 		return false
 	}
 	data, _ := limited(r) // a file that cannot be read is no notebook
-	_, err = parse(data)
+	_, err = parse(saved.Notebook(data))
 	return err == nil
 }
 

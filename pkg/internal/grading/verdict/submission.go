@@ -63,17 +63,16 @@ func (s Submission) read() (*notebook.Notebook, time.Time, error) {
 	if err != nil {
 		return nil, at, fmt.Errorf("%s: %w", s.Name, err)
 	}
-	n, err := parse(data)
+	text := saved.Notebook(data)
+	n, err := parse(text)
 	if err != nil {
-		text, _ := saved.Text(data)
 		return nil, at, fmt.Errorf("%s: %w", s.Name, cmp.Or(notebook.WrongFile(text), err))
 	}
 	return n, at, nil
 }
 
-// parse reads a notebook as people's programs save it.
+// parse reads a notebook of format 3 or 4, which must be UTF-8.
 func parse(data []byte) (*notebook.Notebook, error) {
-	data, _ = saved.Text(data)
 	if plain, err := withoutOutputs(data); err == nil {
 		data = plain
 	}

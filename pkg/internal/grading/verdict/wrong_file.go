@@ -99,9 +99,8 @@ func withPackage(name string, exercises []*exercise.Exercise) *exercise.Exercise
 	return nil
 }
 
-// textOf returns the content of a file as UTF-8, and nothing if it cannot be read.
+// textOf returns the content of a file, decoded if it looks like a notebook, and nothing if it cannot be read.
 func textOf(path string) []byte {
 	data, _, _ := content(path)
-	text, _ := saved.Text(data)
-	return text
+	return saved.Notebook(data)
 }
