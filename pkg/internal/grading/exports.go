@@ -13,7 +13,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/grading/folder"
 	"github.com/faultline-go/faultline/pkg/internal/grading/gradebook"
 	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
-	"github.com/faultline-go/faultline/pkg/internal/grading/table"
+	"github.com/faultline-go/faultline/pkg/internal/text/dates"
 )
 
 // exportTime matches the time that Canvas and Blackboard put into the name of an export.
@@ -55,7 +55,7 @@ func formatDate(at time.Time) string {
 	if at.IsZero() {
 		return ""
 	}
-	return table.FormatTime(at)
+	return dates.Format(at)
 }
 
 // describeDownload returns what is known of the age of a table.

@@ -116,7 +116,7 @@ func TestMistakesAreReportedWithTheirLine(t *testing.T) {
 		{"2026-11-03", "2026-11-31", `line 10: "2026-11-31 23:59" is not a date`},
 		{"2026-11-03 23:59", "2026-11-03 5pm", `line 10: the time of day in "2026-11-03 5pm" cannot be read`},
 		{"2026-11-03 23:59", "2026-11-03T24:00", "from 00:00 to 23:59"},
-		{"2026-11-03 23:59", "3 Oct 2026, 23.59", "with a colon"},
+		{"2026-11-03 23:59", "3 Oct 2026, 23h59", "with a colon"},
 		{"    deadline: 2026-11-03", "     deadline: 2026-11-03", "line 10: this is not valid YAML"},
 		{"    deadline: 2026-11-10", "  deadline: 2026-11-10", `line 12: no exercise is called "deadline"`},
 		{"  04b:", "  03a:", "line 11: 03a is already given in line 8"},

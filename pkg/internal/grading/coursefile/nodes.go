@@ -13,6 +13,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/grading/table"
+	"github.com/faultline-go/faultline/pkg/internal/text/dates"
 )
 
 // reader turns YAML nodes into a course, and keeps the first mistake. It reads every
@@ -154,43 +155,13 @@ func (r *reader) flag(n *yaml.Node) bool {
 	return text == "true" || text == "yes" || text == "on"
 }
 
-// The layouts of a deadline. They leave out 03/11/2026, which is a different day in different countries.
-var (
-	dayLayouts   = []string{"2006-1-2", "2006/1/2", "2.1.2006", "2 Jan 2006", "2 January 2006", "Jan 2 2006", "January 2 2006"}
-	clockLayouts = []string{" 15:04", " 15:04:05", "T15:04", "T15:04:05", " 3:04 PM", " 3:04PM", " 15:04 Z07:00", " 15:04:05 Z07:00", "T15:04Z07:00", "T15:04:05Z07:00"}
-)
-
-// time reads a deadline. A day without a time lasts until midnight.
+// time reads a deadline in the course's time zone.
 func (r *reader) time(n *yaml.Node) time.Time {
-	text, zone := strings.ToUpper(strings.ReplaceAll(r.value(n).Text, ",", "")), cmp.Or(r.Zone, time.Local)
-	for _, day := range dayLayouts {
-		if at, err := time.ParseInLocation(day, text, zone); err == nil {
-			return at.AddDate(0, 0, 1).Add(-time.Second)
-		}
-		for _, clock := range clockLayouts {
-			if at, err := time.ParseInLocation(day+clock, text, zone); err == nil {
-				return at
-			}
-		}
+	at, err := dates.Deadline(r.value(n).Text, cmp.Or(r.Zone, time.Local))
+	if err != nil {
+		r.fail(n, "%w", err)
 	}
-	if beginsWithDay(text) {
-		r.fail(n, "the time of day in %q cannot be read: write it with a colon, from 00:00 to 23:59, or leave it out to allow the whole day", n.Value)
-	} else {
-		r.fail(n, "%q is not a date, or is ambiguous: write the year first, as in 2026-11-03 or 2026-11-03 23:59", n.Value)
-	}
-	return time.Time{}
-}
-
-// beginsWithDay reports whether a text has a valid day before a space or a T.
-func beginsWithDay(text string) bool {
-	for end, next := range text {
-		for _, layout := range dayLayouts {
-			if _, err := time.Parse(layout, text[:end]); err == nil && (next == ' ' || next == 'T') {
-				return true
-			}
-		}
-	}
-	return false
+	return at
 }
 
 // exercise returns the exercise that a node names. After a mistake it returns an empty one.

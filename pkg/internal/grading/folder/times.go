@@ -9,6 +9,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/grading/gradebook"
 	"github.com/faultline-go/faultline/pkg/internal/grading/table"
+	"github.com/faultline-go/faultline/pkg/internal/text/dates"
 )
 
 var timeColumns = []string{"student", "exercise", "time", "content", "file"}
@@ -56,9 +57,7 @@ func readTime(cell func(string) string, exercises []*exercise.Exercise) (gradebo
 		return one, err
 	}
 	one.Exercise = e.Name
-	if readings := table.Times(cell("time")); len(readings) == 1 {
-		one.At = readings[0]
-	} else {
+	if one.At = dates.Exact(cell("time")); one.At.IsZero() {
 		one.Unclear = cell("time")
 	}
 	return one, nil
@@ -71,7 +70,7 @@ func (t Times) Save(lines []gradebook.Time) error {
 	for i, one := range lines {
 		at := one.Unclear
 		if !one.At.IsZero() {
-			at = table.FormatTime(one.At)
+			at = dates.Format(one.At)
 		}
 		if i < len(t.List) {
 			t.file.set(t.rows[i], "time", at)

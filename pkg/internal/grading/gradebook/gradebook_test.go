@@ -89,10 +89,10 @@ func TestMoodlesTimesAndExtensions(test *testing.T) {
 		[5]string{"2", "B", submitted + " - Extension granted until: Tuesday, 10 November 2026, 11:59 PM", late},
 		[5]string{"3", "C", submitted + " - Extension granted until: Thursday, 5 November 2026, 11:59 PM", late},
 		[5]string{"4", "D", submitted, "11/6/26 21:15"},
-		[5]string{"5", "E", "Draft (not submitted) - Plazo ampliado hasta: martes, 10 de noviembre de 2026, 23:59", late},
+		[5]string{"5", "E", "Draft (not submitted) - Proroga concessa fino a: martedì, 10 dicembre 2026, 23:59", late},
 		[5]string{"6", "F", submitted, late})
 	t.expect("Grade", "70|100|90|100|100|", "2 students lost points for lateness: Student A, Student C", `the date "11/6/26 21:15"`,
-		`the date "martes, 10 de noviembre de 2026, 23:59"`, "Student E is graded, although Moodle lists it as a draft", `"Student F_96" matches Student F by name only`)
+		`the date "martedì, 10 dicembre 2026, 23:59"`, "Student E is graded, although Moodle lists it as a draft", `"Student F_96" matches Student F by name only`)
 	if got := t.reports[2].Lateness; !strings.Contains(got, "the extended deadline was 2026-11-05 23:59") {
 		t.Error(got)
 	}

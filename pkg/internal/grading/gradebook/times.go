@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
-	"github.com/faultline-go/faultline/pkg/internal/grading/table"
+	"github.com/faultline-go/faultline/pkg/internal/text/dates"
 )
 
 // Time says when one version of a file was handed in.
@@ -209,7 +209,7 @@ func (b *Book) unclearLine(w *work) *Time {
 func (b *Book) confirmTimes(s *submission) {
 	for _, w := range s.files {
 		if line := b.unclearLine(w); line != nil {
-			confirmed := slices.DeleteFunc(table.Times(line.Unclear), func(at time.Time) bool { return !slices.ContainsFunc(s.times, at.Equal) })
+			confirmed := slices.DeleteFunc(dates.Readings(line.Unclear), func(at time.Time) bool { return !slices.ContainsFunc(s.times, at.Equal) })
 			if len(confirmed) == 1 {
 				line.At, line.Unclear = confirmed[0], ""
 			}
@@ -226,7 +226,7 @@ func (b *Book) doubtUnclearTimes() {
 			continue
 		}
 		earliest, latest, problem := time.Time{}, b.Now, "is no time"
-		if readings := table.Times(line.Unclear); readings != nil {
+		if readings := dates.Readings(line.Unclear); readings != nil {
 			earliest, latest = readings[0], readings[len(readings)-1]
 			problem = fmt.Sprintf("may mean %s or %s", rules.Minute(earliest), rules.Minute(latest))
 		}
@@ -251,7 +251,7 @@ func (b *Book) warnOfContradictedTimes(course rules.Course, open []work) {
 		}
 		if slices.ContainsFunc(course.Owners(w.Attempt, w.Exercise), costsMore) {
 			b.warn("times.csv says that %s handed in %s on %s, but a worksheet says %s, and there is no other file: if the worksheet is right, correct the line; if the line is right, download the submissions again, or repeat the line with the worksheet's time",
-				b.nameOf(w), number(w.Exercise), table.FormatTime(w.When.At), table.FormatTime(w.changed))
+				b.nameOf(w), number(w.Exercise), dates.Format(w.When.At), dates.Format(w.changed))
 		}
 	}
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
 	"github.com/faultline-go/faultline/pkg/internal/grading/table"
+	"github.com/faultline-go/faultline/pkg/internal/text/dates"
 )
 
 // Column is an exercise in a table with a row for each student.
@@ -282,7 +283,7 @@ func (f *filling) rewriteGradingTimes() {
 	filled, column := table.Table{Rows: f.out}, f.table.columns[grade][0]
 	for _, row := range f.rows {
 		text := f.table.cell(row, gradedAt)
-		switch at := gradingTime(text); {
+		switch at := dates.Exact(text); {
 		case !at.IsZero():
 			f.set(row, f.table.columns[gradedAt][0], at.Local().Format("2006-01-02 15:04"))
 		case text != "" && filled.Cell(row, column) != f.table.Cell(row, column):

@@ -10,6 +10,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/faultline-go/faultline/pkg/internal/grading/table"
+	"github.com/faultline-go/faultline/pkg/internal/text/dates"
 )
 
 // List is a class's list: who is in it, and the table that it was read from,
@@ -90,7 +91,7 @@ func (l *List) add(row int, byID map[string]int) {
 	if fold(s.ID+s.String()) == "" || slices.Contains(notPeople, fold(firstOf([]string{s.Last + s.First, s.Email, s.ID}))) {
 		return
 	}
-	s.HandedIn = moodleTime(t.cell(row, handedIn))
+	s.HandedIn = dates.Exact(t.cell(row, handedIn))
 	if other, taken := byID[s.ID]; taken {
 		if l.Students[other] == s {
 			return

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/unicode"
@@ -47,16 +46,6 @@ func TestFind(t *testing.T) {
 	}
 }
 
-func TestMoodleTime(t *testing.T) {
-	want := time.Date(2026, 3, 3, 20, 0, 0, 0, time.Local)
-	for _, text := range []string{"Tuesday, 3 March 2026, 8:00 PM", "Dienstag, 3. März 2026, 20:00", "2026-03-03 20:00:00"} {
-		if got := moodleTime(text); !got.Equal(want) {
-			t.Errorf("%q is %v", text, got)
-		}
-	}
-}
-
-// TestListAsPeopleSaveIt reads the same class from many files.
 func TestListAsPeopleSaveIt(t *testing.T) {
 	want := read(t, ownList).Students
 	utf16, err := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String(strings.ReplaceAll(ownList, ";", "\t"))

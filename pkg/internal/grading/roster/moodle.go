@@ -1,13 +1,11 @@
 package roster
 
 import (
-	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/grading/table"
+	"github.com/faultline-go/faultline/pkg/internal/text/dates"
 )
 
 // Entry is a student's row in Moodle's grading worksheet, which describes one assignment.
@@ -90,10 +88,10 @@ func (l *List) readWorksheet() {
 	l.groups = map[string][]int{}
 	for i, row := range l.rows {
 		s := &l.Students[i]
-		e := Entry{Group: t.cell(row, group), Draft: draft.MatchString(t.cell(row, status)), Graded: gradingTime(t.cell(row, gradedAt)),
+		e := Entry{Group: t.cell(row, group), Draft: draft.MatchString(t.cell(row, status)), Graded: dates.Exact(t.cell(row, gradedAt)),
 			Folder: strings.ReplaceAll(s.String(), "_", " ") + "_" + digits.FindString(s.ID)}
 		read := func(text string) time.Time {
-			at := moodleTime(text)
+			at := dates.Exact(text)
 			if at.IsZero() && text != "" {
 				e.Unreadable = text
 			}
@@ -113,64 +111,4 @@ func (l *List) readWorksheet() {
 		e.Student = *s
 		l.worksheet = append(l.worksheet, e)
 	}
-}
-
-var (
-	weekday      = regexp.MustCompile(`^\pL+, `)
-	germanMonths = strings.NewReplacer("Januar ", "January ", "Jänner ", "January ", "Februar ", "February ", "März ", "March ", "Mai ", "May ",
-		"Juni ", "June ", "Juli ", "July ", "Oktober ", "October ", "Dezember ", "December ")
-	// timeLayouts leave out 3/11/2026, which is a different day in different countries.
-	timeLayouts = slices.Concat(
-		withClocks("2 January 2006, ", "January 2, 2006, ", "January 2 2006, ", "2. January 2006, ", "2.1.2006 ", "2.1.2006, ", "2006-01-02 ", "2006-01-02T"),
-		[]string{time.RFC3339})
-)
-
-func withClocks(days ...string) (layouts []string) {
-	for _, day := range days {
-		layouts = append(layouts, day+"3:04 PM", day+"3:04 pm", day+"15:04", day+"15:04:05")
-	}
-	return layouts
-}
-
-// moodleTime parses a time in British English, US English or German, or as a spreadsheet has
-// saved it. It returns the zero time for any other text, and for an ambiguous one.
-func moodleTime(text string) time.Time {
-	if text == "" {
-		return time.Time{}
-	}
-	text = strings.Join(strings.Fields(text), " ") // some locales have a no-break space before PM
-	text = germanMonths.Replace(weekday.ReplaceAllString(text, ""))
-	for _, layout := range timeLayouts {
-		if at, err := time.ParseInLocation(layout, text, time.Local); err == nil {
-			return at
-		}
-	}
-	if times := table.Times(text); len(times) == 1 {
-		return times[0]
-	}
-	return time.Time{}
-}
-
-var (
-	// frenchOrSpanish matches "lundi 12 octobre 2026, 14:05" and "lunes, 12 de octubre de 2026, 14:05".
-	frenchOrSpanish = regexp.MustCompile(`^\pL+,? (\d\d?) (?:de )?(\pL+) (?:de )?(\d{4}),? (.+)$`)
-	monthNames      = [][]string{
-		strings.Fields("janvier fevrier mars avril mai juin juillet aout septembre octobre novembre decembre"),
-		strings.Fields("enero febrero marzo abril mayo junio julio agosto septiembre octubre noviembre diciembre"),
-	}
-)
-
-// gradingTime is moodleTime for the time of a grade. It also reads French and Spanish, because
-// worksheets in those languages can be filled.
-func gradingTime(text string) time.Time {
-	m := frenchOrSpanish.FindStringSubmatch(strings.Join(strings.Fields(text), " "))
-	if m == nil {
-		return moodleTime(text)
-	}
-	for _, names := range monthNames {
-		if i := slices.Index(names, fold(m[2])); i >= 0 {
-			text = fmt.Sprintf("%s %s %s, %s", m[1], time.Month(i+1), m[3], m[4])
-		}
-	}
-	return moodleTime(text)
 }

@@ -30,15 +30,8 @@ func filled(l *List, points float64, exercises ...string) (string, error) {
 	return b.String(), err
 }
 
-func TestDatesOfAWorksheet(t *testing.T) {
-	want := at(t, "2026-11-05 00:30")
-	for _, text := range []string{"Thursday, 5 November 2026, 12:30 AM", "Thursday, November 5, 2026, 12:30 AM", "Thursday, November 05 2026, 12:30\u202fam",
-		"Donnerstag, 5. November 2026, 00:30", "05.11.2026 00:30", "2026-11-05 00:30"} {
-		if got := moodleTime(text); !got.Equal(want) {
-			t.Errorf("%q is %v", text, got)
-		}
-	}
-	for _, text := range []string{"11/5/2026 0:30", "jeudi 5 novembre 2026, 00:30"} {
+func TestUnreadableDatesOfAWorksheet(t *testing.T) {
+	for _, text := range []string{"11/5/2026 0:30", "czwartek, 5 listopada 2026, 00:30"} {
 		l := read(t, "Identifier,Full name,Maximum grade,Last modified (submission)\nParticipant 1,A,100,\""+text+"\"\n")
 		if e := l.Worksheet()[0]; !e.Student.HandedIn.IsZero() || e.Unreadable != text {
 			t.Errorf("%q: %+v", text, e)
