@@ -5,7 +5,6 @@ package cli
 import (
 	"fmt"
 	"os"
-	"os/exec"
 	"path"
 	"path/filepath"
 	"slices"
@@ -13,6 +12,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
+	"github.com/faultline-go/faultline/pkg/internal/system/git"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
@@ -61,7 +61,7 @@ func knownLessons(h setup.Home) (names []string) {
 		if len(paths) > 0 {
 			break
 		}
-		out, _ := exec.Command("git", "-C", h.Root, "ls-tree", "-r", "-z", "--name-only", commit, "--", layout.Lessons).Output()
+		out, _ := git.Output(h.Root, "ls-tree", "-r", "-z", "--name-only", commit, "--", layout.Lessons)
 		paths = strings.FieldsFunc(string(out), func(r rune) bool { return r == 0 })
 	}
 	if len(paths) == 0 {
@@ -117,7 +117,7 @@ func originalLesson(h setup.Home, name string) []byte {
 		return data
 	}
 	for _, commit := range originalCommits(h.Root) {
-		data, err := exec.Command("git", "-C", h.Root, "cat-file", "blob", commit+":./"+name).Output()
+		data, err := git.Output(h.Root, "cat-file", "blob", commit+":./"+name)
 		if err == nil && isNotebook(data) {
 			return data
 		}
@@ -130,9 +130,9 @@ func originalLesson(h setup.Home, name string) []byte {
 // commits are passed over, unless they have changed the packages that the lessons use.
 func originalCommits(root string) []string {
 	commits := []string{"MERGE_HEAD"}
-	if out, err := exec.Command("git", "-C", root, "merge-base", "HEAD", "@{upstream}").Output(); err == nil {
+	if out, err := git.Output(root, "merge-base", "HEAD", "@{upstream}"); err == nil {
 		base := strings.TrimSpace(string(out))
-		if exec.Command("git", "-C", root, "diff", "--quiet", base, "HEAD", "--", "pkg").Run() == nil {
+		if _, err := git.Output(root, "diff", "--quiet", base, "HEAD", "--", "pkg"); err == nil {
 			commits = append(commits, base)
 		}
 	}

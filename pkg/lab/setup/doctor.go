@@ -7,6 +7,8 @@ import (
 	"os"
 	"os/exec"
 	"strings"
+
+	"github.com/faultline-go/faultline/pkg/internal/system/git"
 )
 
 // Finding is one thing that the laboratory needs, and its state.
@@ -25,7 +27,7 @@ const setUpCure = "run `go run ./pkg/lab --setup-only`"
 func Examine(ctx context.Context, h Home) []Finding {
 	findings := []Finding{{Name: "clone", OK: true, Says: h.Root}}
 	goCmd, goFinding := examineGo(ctx, h)
-	findings = append(findings, goFinding, examinePython(ctx), examineGit(ctx), h.examineFolder())
+	findings = append(findings, goFinding, examinePython(ctx), examineGit(), h.examineFolder())
 	m := machine{goCmd: goCmd}
 	if goCmd != "" {
 		var err error
@@ -68,8 +70,8 @@ func examinePython(ctx context.Context) Finding {
 	return Finding{Name: "Python 3", Optional: py.mayWork(), Says: err.Error(), Cure: installPython}
 }
 
-func examineGit(ctx context.Context) Finding {
-	version, err := exec.CommandContext(ctx, "git", "--version").Output()
+func examineGit() Finding {
+	version, err := git.Output("", "--version")
 	if err != nil {
 		return Finding{Name: "git", Optional: true, Says: "not in PATH", Cure: "install git; only updates of the clone need it"}
 	}

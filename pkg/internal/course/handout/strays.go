@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"io/fs"
 	"os"
-	"os/exec"
 	"path"
 	"path/filepath"
 	"regexp"
@@ -12,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
+	"github.com/faultline-go/faultline/pkg/internal/system/git"
 )
 
 // ForFolder returns the list for a hand-out, which also has the clone's packages and set-up.
@@ -46,7 +46,7 @@ func untrackedIn(root string) map[string]bool {
 	if _, err := os.Stat(filepath.Join(root, ".git")); err != nil {
 		return nil // git would answer for a repository further up
 	}
-	out, _ := exec.Command("git", "-C", root, "ls-files", "-z", "--others", "--exclude=node_modules", "--", "pkg").Output()
+	out, _ := git.Output(root, "ls-files", "-z", "--others", "--exclude=node_modules", "--", "pkg")
 	names := map[string]bool{}
 	for name := range bytes.SplitSeq(out, []byte{0}) {
 		names[string(name)] = true

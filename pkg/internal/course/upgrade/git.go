@@ -1,42 +1,37 @@
 package main
 
 import (
-	"bytes"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
+
+	"github.com/faultline-go/faultline/pkg/internal/system/git"
 )
 
-// git runs commands in a clone. After one has failed, it keeps the error and runs no more.
-type git struct {
+// clone runs git commands in a folder. After one has failed, it keeps the error and runs no more.
+type clone struct {
 	dir string
 	env []string
 	err error
 }
 
-func (g *git) runWith(input string, args ...string) string {
+func (g *clone) runWith(input string, args ...string) string {
 	if g.err != nil {
 		return ""
 	}
-	var stderr bytes.Buffer
-	cmd := exec.Command("git", args...)
-	cmd.Dir, cmd.Env = g.dir, append(os.Environ(), g.env...)
-	cmd.Stdin, cmd.Stderr = strings.NewReader(input), &stderr
-	out, err := cmd.Output()
-	if err != nil {
-		g.err = fmt.Errorf("git %s failed (%w): %s", args[0], err, strings.TrimSpace(stderr.String()))
-	}
+	runner := git.Runner{Dir: g.dir, Env: append(os.Environ(), g.env...), Input: strings.NewReader(input)}
+	out, err := runner.Output(args...)
+	g.err = err
 	return string(out)
 }
 
-func (g *git) run(args ...string) string { return g.runWith("", args...) }
+func (g *clone) run(args ...string) string { return g.runWith("", args...) }
 
-func (g *git) line(args ...string) string { return strings.TrimSpace(g.run(args...)) }
+func (g *clone) line(args ...string) string { return strings.TrimSpace(g.run(args...)) }
 
 // succeeds runs a command whose failure is an answer and not an error.
-func (g *git) succeeds(args ...string) bool {
+func (g *clone) succeeds(args ...string) bool {
 	trial := *g
 	trial.run(args...)
 	return trial.err == nil
@@ -47,7 +42,7 @@ func splitNames(out string) []string {
 }
 
 // changed returns the paths that git diff names for these arguments.
-func (g *git) changed(args ...string) []string {
+func (g *clone) changed(args ...string) []string {
 	return splitNames(g.run(append(append([]string{"diff", "--name-only", "--no-renames", "-z"}, args...), "--")...))
 }
 
@@ -59,7 +54,7 @@ func (e entry) isRegular() bool { return strings.HasPrefix(e.mode, "100") }
 // tree holds files by their paths.
 type tree map[string]entry
 
-func (g *git) tree(commit string) tree {
+func (g *clone) tree(commit string) tree {
 	files := tree{}
 	for _, line := range splitNames(g.run("ls-tree", "-r", "-z", commit)) {
 		about, name, _ := strings.Cut(line, "\t")
@@ -69,10 +64,10 @@ func (g *git) tree(commit string) tree {
 	return files
 }
 
-func (g *git) content(e entry) []byte { return []byte(g.run("cat-file", "blob", e.object)) }
+func (g *clone) content(e entry) []byte { return []byte(g.run("cat-file", "blob", e.object)) }
 
 // stage sets entries of the index, and leaves the files alone.
-func (g *git) stage(files tree) {
+func (g *clone) stage(files tree) {
 	var present, absent strings.Builder
 	for name, e := range files {
 		if e == (entry{}) {
@@ -87,7 +82,7 @@ func (g *git) stage(files tree) {
 
 // writeTree stores a tree and returns its name. It takes the files that are named in
 // saved from the working directory instead, and uses an index of its own.
-func (g *git) writeTree(files tree, saved ...string) string {
+func (g *clone) writeTree(files tree, saved ...string) string {
 	if g.err != nil {
 		return ""
 	}
@@ -97,7 +92,7 @@ func (g *git) writeTree(files tree, saved ...string) string {
 		return ""
 	}
 	defer os.RemoveAll(dir)
-	scratch := git{dir: g.dir, env: []string{"GIT_INDEX_FILE=" + filepath.Join(dir, "index")}}
+	scratch := clone{dir: g.dir, env: []string{"GIT_INDEX_FILE=" + filepath.Join(dir, "index")}}
 	scratch.stage(files)
 	if len(saved) > 0 {
 		scratch.runWith(strings.Join(saved, "\x00")+"\x00", "update-index", "--add", "-z", "--stdin")

@@ -36,7 +36,7 @@ func main() {
 // upgrade changes nothing until it knows that git will accept the result. The branch moves
 // last, so an upgrade that was interrupted can be repeated.
 func upgrade(dir, target string, out io.Writer) error {
-	g := &git{dir: dir}
+	g := &clone{dir: dir}
 	if err := g.unfinished(); err != nil {
 		return fmt.Errorf("nothing was changed, because %w", err)
 	}
@@ -84,7 +84,7 @@ func upgrade(dir, target string, out io.Writer) error {
 
 // plan is an upgrade that git has agreed to.
 type plan struct {
-	git        *git
+	git        *clone
 	head, next string // the commits before and after
 	target     string // the course's commit
 	rest       string // the tree of next, with the contested and the merged files as in head
@@ -99,7 +99,7 @@ type plan struct {
 	edited    []string          // the lessons among them that keep committed edits
 }
 
-func prepare(g *git, base, head, target string) (*plan, error) {
+func prepare(g *clone, base, head, target string) (*plan, error) {
 	p := &plan{git: g, head: head, next: target, target: target, merged: tree{}, was: map[string]string{}, fresh: map[string][]byte{}}
 	g.succeeds("update-index", "-q", "--refresh") // it fails if a file has changed
 	before, ours, theirs := g.tree(base), g.tree(head), g.tree(target)

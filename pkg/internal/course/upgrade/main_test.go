@@ -32,7 +32,7 @@ type repository struct {
 
 func (r repository) git(args ...string) string {
 	r.t.Helper()
-	g := git{dir: r.dir}
+	g := clone{dir: r.dir}
 	out := g.line(args...)
 	if g.err != nil {
 		r.t.Fatal(g.err)
@@ -308,7 +308,7 @@ func TestRefusedUpgradeChangesNothing(t *testing.T) {
 		},
 		"git merge --abort": func(r repository) {
 			r.commit()
-			(&git{dir: r.dir}).run("merge", "course")
+			(&clone{dir: r.dir}).run("merge", "course")
 		},
 		"since `git add`": func(r repository) {
 			r.git("add", "-A")

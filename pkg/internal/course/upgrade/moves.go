@@ -17,7 +17,7 @@ type moves struct {
 	packages map[string]string
 }
 
-func (g *git) moves(base, target string) moves {
+func (g *clone) moves(base, target string) moves {
 	m := moves{files: map[string]string{}, packages: map[string]string{}}
 	counts := map[[2]string]int{}
 	fields := splitNames(g.run("diff", "--name-status", "--find-renames", "-l0", "--diff-filter=R", "-z", base, target, "--"))

@@ -22,7 +22,7 @@ func TestUpgradeFromTheRelease(t *testing.T) {
 
 func upgradeFrom(t *testing.T, release string) {
 	here := repository{t, "../../../.."}
-	if !(&git{dir: here.dir}).succeeds("cat-file", "-e", release+"^{commit}") {
+	if !(&clone{dir: here.dir}).succeeds("cat-file", "-e", release+"^{commit}") {
 		t.Skip("this copy does not have the history")
 	}
 	command := regexp.MustCompile("```sh\n(.*)\n```").FindStringSubmatch(here.read("docs/reference/compatibility.md"))[1]
@@ -51,7 +51,7 @@ func upgradeFrom(t *testing.T, release string) {
 		t.Errorf("git reports changes:\n%s", status)
 	}
 	text := func(commit, name string) string {
-		return update.Fingerprint(name, []byte((&git{dir: r.dir}).run("show", commit+":"+name)))
+		return update.Fingerprint(name, []byte((&clone{dir: r.dir}).run("show", commit+":"+name)))
 	}
 	for _, name := range lessons {
 		now, kept := r.read(name), r.read(update.Copies+strings.TrimPrefix(name, "notebooks"))

@@ -45,7 +45,7 @@ func (p *plan) mergeFile(name string, base, mine, latest entry) (entry, bool) {
 }
 
 // mergeText merges line by line. A binary file counts as a conflict.
-func (g *git) mergeText(base, mine, latest []byte) (text string, isClean bool) {
+func (g *clone) mergeText(base, mine, latest []byte) (text string, isClean bool) {
 	dir, err := os.MkdirTemp("", "faultline-upgrade-")
 	if err != nil {
 		g.err = err
@@ -57,7 +57,7 @@ func (g *git) mergeText(base, mine, latest []byte) (text string, isClean bool) {
 			g.err = err
 		}
 	}
-	trial := git{dir: dir, err: g.err}
+	trial := clone{dir: dir, err: g.err}
 	text = trial.run("merge-file", "-p", "mine", "base", "latest")
 	return text, trial.err == nil
 }

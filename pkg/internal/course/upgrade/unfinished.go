@@ -16,7 +16,7 @@ var operations = []struct{ command, mark string }{
 }
 
 // unfinished returns an error with the way out if git has stopped halfway or has left conflicts.
-func (g *git) unfinished() error {
+func (g *clone) unfinished() error {
 	own := g.line("rev-parse", "--absolute-git-dir")
 	for _, o := range operations {
 		if _, err := os.Stat(filepath.Join(own, o.mark)); err == nil || g.succeeds("rev-parse", "--verify", o.mark) {

@@ -6,11 +6,11 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
-	"os/exec"
 	"slices"
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/source/bundle"
+	"github.com/faultline-go/faultline/pkg/internal/system/git"
 	"github.com/faultline-go/faultline/pkg/internal/text/wording"
 )
 
@@ -120,7 +120,7 @@ func (p Program) changedSince(words []string) string {
 
 // git returns a command's output, or "" if it fails or Root is no clone.
 func (p Program) git(args ...string) string {
-	out, err := exec.Command("git", append([]string{"--no-optional-locks", "-C", p.Root, "--git-dir=.git"}, args...)...).Output()
+	out, err := git.Output(p.Root, append([]string{"--git-dir=.git"}, args...)...)
 	if err != nil {
 		return ""
 	}

@@ -1,17 +1,16 @@
 package roster
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
-	"io"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/system/git"
 )
 
 var commit = regexp.MustCompile(`^[0-9a-f]{40}$`)
@@ -58,7 +57,7 @@ func (r Revision) Content(clone string, limit int64) ([]byte, error) {
 	if !commit.MatchString(hash) {
 		return nil, fmt.Errorf("%q names no commit", r.Name)
 	}
-	return git(clone, limit, "cat-file", "blob", r.Name)
+	return readObjects(clone, limit, "cat-file", "blob", r.Name)
 }
 
 func gitLog(clone, path string, options ...string) (list []Revision) {
@@ -68,7 +67,7 @@ func gitLog(clone, path string, options ...string) (list []Revision) {
 		return nil
 	}
 	const maxLog = 10 << 20
-	out, _ := git(clone, maxLog, slices.Concat([]string{"log", "-z", "--format=%x01%H %cI %aI"}, options, []string{head, "--", ":(top,literal)" + inside})...)
+	out, _ := readObjects(clone, maxLog, slices.Concat([]string{"log", "-z", "--format=%x01%H %cI %aI"}, options, []string{head, "--", ":(top,literal)" + inside})...)
 	cut := shallowCommits(clone)
 	for record := range strings.SplitSeq(string(out), "\x01") {
 		line, name, _ := strings.Cut(record, "\x00")
@@ -102,9 +101,9 @@ func shallowCommits(clone string) []string {
 	return slices.DeleteFunc(strings.Fields(string(data)), func(hash string) bool { return !commit.MatchString(hash) })
 }
 
-// git runs a command on the objects of a clone. The clone is a stranger's: git does not
+// readObjects runs git on the objects of a clone. The clone is a stranger's: git does not
 // read its settings, which could name programs to run.
-func git(clone string, limit int64, args ...string) ([]byte, error) {
+func readObjects(clone string, limit int64, args ...string) ([]byte, error) {
 	objects, err := filepath.Abs(filepath.Join(clone, ".git", "objects"))
 	if err != nil {
 		return nil, err
@@ -123,25 +122,11 @@ func git(clone string, limit int64, args ...string) ([]byte, error) {
 			return nil, err
 		}
 	}
-	cmd := exec.Command("git", append([]string{"--git-dir", own}, args...)...)
-	cmd.Dir = own
-	cmd.Env = []string{"PATH=" + os.Getenv("PATH"), "GIT_CONFIG_NOSYSTEM=1", "GIT_CONFIG_GLOBAL=" + os.DevNull, "GIT_ALTERNATE_OBJECT_DIRECTORIES=" + objects}
-	pipe, err := cmd.StdoutPipe()
-	if err == nil {
-		err = cmd.Start()
+	env := []string{
+		"PATH=" + os.Getenv("PATH"), "GIT_DIR=" + own, "GIT_ALTERNATE_OBJECT_DIRECTORIES=" + objects,
+		"GIT_CONFIG_NOSYSTEM=1", "GIT_CONFIG_GLOBAL=" + os.DevNull,
 	}
-	if err != nil {
-		return nil, err
-	}
-	var out bytes.Buffer
-	if n, _ := io.CopyN(&out, pipe, limit+1); n > limit {
-		_, _ = cmd.Process.Kill(), cmd.Wait()
-		return nil, fmt.Errorf("it is larger than %d MB", limit>>20)
-	}
-	if err := cmd.Wait(); err != nil {
-		return nil, fmt.Errorf("git %s: %w", args[0], err)
-	}
-	return out.Bytes(), nil
+	return git.Runner{Dir: own, Env: env, Limit: limit}.Output(args...)
 }
 
 // headOf is the commit that a git directory is at, or "".

@@ -7,7 +7,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"runtime/debug"
@@ -16,6 +15,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/source/gorelease"
+	"github.com/faultline-go/faultline/pkg/internal/system/git"
 )
 
 const module = "github.com/faultline-go/faultline"
@@ -126,18 +126,18 @@ func OfTree(root string) Version {
 	if _, err := os.Stat(filepath.Join(root, ".git")); err != nil {
 		return Version{} // git would answer for a repository further up
 	}
-	git := func(args ...string) string {
-		out, _ := exec.Command("git", append([]string{"--no-optional-locks", "-C", root}, args...)...).Output()
+	ask := func(args ...string) string {
+		out, _ := git.Output(root, args...)
 		return strings.TrimSpace(string(out))
 	}
-	commit, seconds, _ := strings.Cut(git("log", "-1", "--no-show-signature", "--format=%H %ct"), " ")
+	commit, seconds, _ := strings.Cut(ask("log", "-1", "--no-show-signature", "--format=%H %ct"), " ")
 	at, err := strconv.ParseInt(seconds, 10, 64)
 	if err != nil {
 		return Version{}
 	}
-	name := cmp.Or(git("describe", "--tags", "--exact-match", "--match", "v[0-9]*"),
+	name := cmp.Or(ask("describe", "--tags", "--exact-match", "--match", "v[0-9]*"),
 		fmt.Sprintf("v0.0.0-%s-%.12s", time.Unix(at, 0).UTC().Format("20060102150405"), commit))
-	if git("status", "--porcelain", "--", "go.mod", "main.go", "pkg") != "" {
+	if ask("status", "--porcelain", "--", "go.mod", "main.go", "pkg") != "" {
 		name += "+dirty"
 	}
 	return Version{Name: name, Commit: commit}

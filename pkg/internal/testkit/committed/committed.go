@@ -8,12 +8,12 @@ import (
 	"bytes"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"sync"
 
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
+	"github.com/faultline-go/faultline/pkg/internal/system/git"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
@@ -51,14 +51,11 @@ func findRoot() (string, error) {
 
 // lessonsOf returns the clone if its lessons are unchanged, and otherwise a copy that later tests share.
 func lessonsOf(root string) (string, error) {
-	git := func(args ...string) ([]byte, error) {
-		return exec.Command("git", append([]string{"--no-optional-locks", "-C", root}, args...)...).Output()
-	}
-	tree, err := git("rev-parse", "--verify", "HEAD:./"+layout.Lessons)
+	tree, err := git.Output(root, "rev-parse", "--verify", "HEAD:./"+layout.Lessons)
 	if err != nil {
 		return root, nil
 	}
-	changes, err := git("status", "--porcelain", "--untracked-files=normal", "--", layout.Lessons)
+	changes, err := git.Output(root, "status", "--porcelain", "--untracked-files=normal", "--", layout.Lessons)
 	if err != nil || len(changes) == 0 {
 		return root, err
 	}
@@ -69,7 +66,7 @@ func lessonsOf(root string) (string, error) {
 	if _, err := os.Stat(dir); err == nil {
 		return dir, nil
 	}
-	archive, err := git("archive", "--format=zip", "-0", "HEAD", layout.Lessons)
+	archive, err := git.Output(root, "archive", "--format=zip", "-0", "HEAD", layout.Lessons)
 	if err != nil {
 		return "", err
 	}
