@@ -49,6 +49,9 @@ func Read(data []byte, known func(name string) bool) (Table, error) {
 		return Table{}, errors.New("this is an old or encrypted Excel file: save it as .xlsx without a password, or export it as CSV")
 	}
 	decoded, guessed := saved.Text(data)
+	if bytes.Count(decoded, []byte{0}) > len(decoded)/4 {
+		return Table{}, errors.New("this is not text, or it is UTF-16 without a byte order mark: save it as CSV in UTF-8")
+	}
 	text := strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(string(decoded))
 	if strings.HasPrefix(text, "sep=") { // Excel's hint; the empty line keeps the line numbers
 		_, text, _ = strings.Cut(text, "\n")
@@ -62,9 +65,6 @@ func Read(data []byte, known func(name string) bool) (Table, error) {
 		if i == 0 || t.known > best.known || t.known == best.known && t.Width() > best.Width() {
 			best, problem = t, err
 		}
-	}
-	if best.Header < 0 && strings.Contains(text, "\x00") {
-		return Table{}, errors.New("this is no text, or UTF-16 without a byte order mark: save it as CSV in UTF-8")
 	}
 	best.text, best.Marked, best.Guessed = decoded, bytes.HasPrefix(data, []byte(mark)), guessed
 	return best, problem
