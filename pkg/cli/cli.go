@@ -17,7 +17,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/command"
 	"github.com/faultline-go/faultline/pkg/internal/source/bundle"
 	"github.com/faultline-go/faultline/pkg/internal/text/terminal"
 )
@@ -65,7 +64,7 @@ func Main(args []string, stdout, stderr io.Writer) int {
 }
 
 func execute(root *cobra.Command, args []string, stdout, stderr io.Writer) int {
-	err := command.Execute(root, args, stdout, stderr)
+	err := runCommand(root, args, stdout, stderr)
 	if other, ok := errors.AsType[handover](err); ok {
 		return other.run(args, stdout, stderr)
 	}

@@ -5,16 +5,15 @@ package cli
 import (
 	"github.com/spf13/cobra"
 
-	"github.com/faultline-go/faultline/pkg/lab/labcommand"
 	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 func newLab() *cobra.Command {
-	lab := labcommand.New()
+	lab := setup.NewLabCommand()
 	cmd := &cobra.Command{
 		Use:     "lab",
-		Short:   labcommand.Short,
-		Example: labcommand.Example,
+		Short:   setup.LabShort,
+		Example: setup.LabExample,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if dash := cmd.ArgsLenAtDash(); dash >= 0 {
 				return lab.Accept(args[:dash], args[dash:])

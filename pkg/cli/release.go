@@ -25,7 +25,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/grading/folder"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/internal/text/terminal"
-	"github.com/faultline-go/faultline/pkg/lab/labcommand"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
@@ -184,7 +183,7 @@ func nbgraderSteps(dir, assignment string) string {
 	dir = folder.Absolute(dir)
 	lab := exercise.Program() + " lab --instructor"
 	generate := "nbgrader generate_assignment " + assignment
-	if labcommand.IsClass(dir) {
+	if setup.IsClass(dir) {
 		lab += " " + terminal.Quote(dir)
 	} else {
 		generate = "cd " + terminal.Quote(dir) + " && " + generate

@@ -3,7 +3,7 @@ package cli
 import (
 	"github.com/spf13/cobra"
 
-	"github.com/faultline-go/faultline/pkg/internal/command"
+	"github.com/faultline-go/faultline/pkg/internal/text/terminal"
 )
 
 // The kernel, the launcher of JupyterLab and the sandbox rely on process groups,
@@ -33,7 +33,7 @@ var (
 
 func notOnWindows(verb string) func() *cobra.Command {
 	return func() *cobra.Command {
-		why := command.NotOnWindows(verb)
+		why := terminal.NotOnWindows(verb)
 		return &cobra.Command{
 			Use: verb, Long: why.Error(), Hidden: true, DisableFlagParsing: true,
 			RunE: func(*cobra.Command, []string) error { return why },

@@ -8,7 +8,7 @@ import (
 	"io"
 	"slices"
 
-	"github.com/faultline-go/faultline/pkg/lab/labcommand"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // parse sets the flags, which may stand before and after a folder. It returns the other
@@ -31,7 +31,7 @@ func parse(flags *flag.FlagSet, args []string) (beforeDash, afterDash []string, 
 }
 
 func printHelp(out io.Writer, flags *flag.FlagSet) {
-	fmt.Fprintf(out, "%s\n\nExamples:\n%s\n\nFlags, with one dash or two:\n", labcommand.Short, labcommand.Example)
+	fmt.Fprintf(out, "%s\n\nExamples:\n%s\n\nFlags, with one dash or two:\n", setup.LabShort, setup.LabExample)
 	flags.SetOutput(out)
 	flags.PrintDefaults()
 }

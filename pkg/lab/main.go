@@ -15,7 +15,6 @@ import (
 	"syscall"
 
 	"github.com/faultline-go/faultline/pkg/internal/text/terminal"
-	"github.com/faultline-go/faultline/pkg/lab/labcommand"
 	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
@@ -26,7 +25,7 @@ func main() {
 }
 
 func run(args []string, out io.Writer) error {
-	lab := labcommand.New()
+	lab := setup.NewLabCommand()
 	beforeDash, afterDash, err := parse(lab.Flags, args)
 	if errors.Is(err, flag.ErrHelp) {
 		printHelp(out, lab.Flags)

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/lab/labcommand"
+	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // Each of these calls ends before set-up, with help or an error.
@@ -35,7 +35,7 @@ func TestHelpAndMistakes(t *testing.T) {
 }
 
 func TestFlagsCountOnBothSidesOfTheFolderUpToTheDashes(t *testing.T) {
-	flags := labcommand.New().Flags
+	flags := setup.NewLabCommand().Flags
 	before, after, err := parse(flags, strings.Fields("--ip :: autumn --no-browser -- --port=1 -- x"))
 	if err != nil || !slices.Equal(before, []string{"autumn"}) || !slices.Equal(after, []string{"--port=1", "--", "x"}) {
 		t.Errorf("the arguments are %q and %q (%v)", before, after, err)

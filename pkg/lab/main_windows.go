@@ -3,8 +3,7 @@ package main
 import (
 	"os"
 
-	"github.com/faultline-go/faultline/pkg/internal/command"
 	"github.com/faultline-go/faultline/pkg/internal/text/terminal"
 )
 
-func main() { os.Exit(terminal.Fail(os.Stderr, command.NotOnWindows("lab").Error())) }
+func main() { os.Exit(terminal.Fail(os.Stderr, terminal.NotOnWindows("lab").Error())) }

@@ -1,6 +1,6 @@
 //go:build !windows
 
-package labcommand
+package setup
 
 import (
 	"os"
@@ -10,7 +10,7 @@ import (
 )
 
 func TestAFolderNeedsACourseFile(t *testing.T) {
-	var c Command
+	var c LabCommand
 	dir := t.TempDir()
 	if err := c.Accept([]string{dir}, nil); err == nil || !strings.Contains(err.Error(), "no course.yaml") {
 		t.Errorf("a plain folder gets the error %v", err)

@@ -1,4 +1,4 @@
-package command
+package cli
 
 import (
 	"flag"
@@ -39,7 +39,7 @@ func TestAWrongFlagIsExplained(t *testing.T) {
 		standard := flag.NewFlagSet("", flag.ContinueOnError)
 		standard.Int("nodes", 0, "")
 		flags.AddGoFlagSet(standard)
-		if got := fmt.Sprint(Execute(root, []string{"verb", argument}, io.Discard, io.Discard)); got != want {
+		if got := fmt.Sprint(runCommand(root, []string{"verb", argument}, io.Discard, io.Discard)); got != want {
 			t.Errorf("%s: got %s, want %s", argument, got, want)
 		}
 	}
@@ -48,7 +48,7 @@ func TestAWrongFlagIsExplained(t *testing.T) {
 func TestAFullDiskGetsARemedy(t *testing.T) {
 	full := &fs.PathError{Op: "write", Path: "runs.jsonl", Err: syscall.ENOSPC}
 	root := &cobra.Command{RunE: func(*cobra.Command, []string) error { return full }}
-	if got, want := fmt.Sprint(Execute(root, []string{}, io.Discard, io.Discard)), full.Error()+": free some space there and run this again"; got != want {
+	if got, want := fmt.Sprint(runCommand(root, []string{}, io.Discard, io.Discard)), full.Error()+": free some space there and run this again"; got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
 }

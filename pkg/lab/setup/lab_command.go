@@ -1,8 +1,6 @@
 //go:build !windows
 
-// Package labcommand defines the command lab, which two programs have: faultline, and
-// the small one in pkg/lab. It must import little, or that one would compile slowly.
-package labcommand
+package setup
 
 import (
 	"context"
@@ -12,30 +10,29 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-
-	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
-// The texts of the command's help.
+// The texts of the help for the command lab.
 const (
-	Short   = "Install whatever is missing, then open the notebooks in JupyterLab"
-	Example = `  go run ./pkg/lab
+	LabShort   = "Install whatever is missing, then open the notebooks in JupyterLab"
+	LabExample = `  go run ./pkg/lab
   go run ./pkg/lab ../autumn
   go run ./pkg/lab -- --ServerApp.base_url=/course/ --ServerApp.allow_remote_access=True`
 )
 
-// Command is one call of the command. Its Flags are set before it is run.
-type Command struct {
+// LabCommand is one call of the command lab, which both faultline and the small program in pkg/lab have.
+// Its Flags are set before it is run.
+type LabCommand struct {
 	Flags *flag.FlagSet
 
 	setupOnly bool
-	options   setup.LabOptions
+	options   LabOptions
 }
 
-// New returns the command with its flags at their defaults.
-func New() *Command {
+// NewLabCommand returns the command with its flags at their defaults.
+func NewLabCommand() *LabCommand {
 	flags := flag.NewFlagSet("lab", flag.ContinueOnError)
-	c := &Command{Flags: flags, options: setup.LabOptions{SetUp: true}}
+	c := &LabCommand{Flags: flags, options: LabOptions{SetUp: true}}
 	flags.BoolVar(&c.setupOnly, "setup-only", false, "set up everything, including the tools for instructors, and do not start JupyterLab")
 	flags.BoolVar(&c.options.NoBrowser, "no-browser", false, "do not open a browser")
 	flags.IntVar(&c.options.Port, "port", 0, "port to listen on (default: 8888, or the next free one)")
@@ -45,7 +42,7 @@ func New() *Command {
 }
 
 // Accept takes the arguments that are not flags. Before "--", only a class's folder is allowed.
-func (c *Command) Accept(beforeDash, afterDash []string) error {
+func (c *LabCommand) Accept(beforeDash, afterDash []string) error {
 	if len(beforeDash) > 0 && IsClass(beforeDash[0]) {
 		dir, err := filepath.Abs(beforeDash[0])
 		if err != nil {
@@ -78,12 +75,12 @@ func IsClass(dir string) bool {
 }
 
 // OpensClass reports whether the lab shows a class's folder in place of the course.
-func (c *Command) OpensClass() bool { return c.options.Dir != "" }
+func (c *LabCommand) OpensClass() bool { return c.options.Dir != "" }
 
 // Run sets up a home and, unless the flags say otherwise, runs its lab.
-func (c *Command) Run(ctx context.Context, h setup.Home, out io.Writer) error {
+func (c *LabCommand) Run(ctx context.Context, h Home, out io.Writer) error {
 	if c.setupOnly {
-		return setup.Setup(ctx, h, out)
+		return Setup(ctx, h, out)
 	}
-	return setup.Lab(ctx, h, c.options, out)
+	return Lab(ctx, h, c.options, out)
 }

@@ -1,5 +1,4 @@
-// Package command runs a command line in the way that all of Faultline's programs share.
-package command
+package cli
 
 import (
 	"context"
@@ -15,9 +14,9 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/text/terminal"
 )
 
-// Execute runs root with the given arguments until it ends or is interrupted. It removes
+// runCommand runs root with the given arguments until it ends or is interrupted. It removes
 // escape sequences from the output, and leaves it to the caller to print the error.
-func Execute(root *cobra.Command, args []string, stdout, stderr io.Writer) error {
+func runCommand(root *cobra.Command, args []string, stdout, stderr io.Writer) error {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	root.SilenceUsage, root.SilenceErrors = true, true
@@ -30,9 +29,4 @@ func Execute(root *cobra.Command, args []string, stdout, stderr io.Writer) error
 		return fmt.Errorf("%w: free some space there and run this again", err)
 	}
 	return err
-}
-
-// NotOnWindows returns the error of a command that does not exist on Windows.
-func NotOnWindows(name string) error {
-	return fmt.Errorf("%s does not run on Windows itself: use WSL 2, with Faultline's folder in the Linux home directory, or Docker", name)
 }
