@@ -1,9 +1,6 @@
 package chart
 
 import (
-	"encoding/json"
-	"errors"
-	"fmt"
 	"math"
 	"regexp"
 	"slices"
@@ -69,93 +66,7 @@ func TestErrors(t *testing.T) {
 		if _, e := p.PNG(); e != err {
 			t.Errorf("PNG gives %v", e)
 		}
-		if _, e := p.Option(); e != err {
-			t.Errorf("Option gives %v", e)
-		}
 	}
-}
-
-// drawn is the part of an echarts option that the tests read.
-type drawn struct {
-	Title  json.RawMessage
-	XAxis  []struct{ Type, Name string }
-	YAxis  []struct{ Type, Name string }
-	Series []struct {
-		Name, Type string
-		Data       []json.RawMessage
-		Tooltip    *struct{ Show bool }
-		MarkLine   struct{ Data []any }
-	}
-}
-
-func optionOf(t *testing.T, p *Picture) drawn {
-	t.Helper()
-	text, err := p.Option()
-	if err != nil {
-		t.Fatal(err)
-	}
-	again, err := p.Option()
-	if err != nil || again != text {
-		t.Errorf("the same chart gives another option: %v", err)
-	}
-	var o drawn
-	if err := json.Unmarshal([]byte(text), &o); err != nil {
-		t.Fatalf("the option is not JSON: %v", err)
-	}
-	return o
-}
-
-// TestOption compares what each option's series are: their names, how many
-// items they have, and whether the mouse finds them.
-func TestOption(t *testing.T) {
-	all := examples()
-	for name, want := range map[string][]string{
-		"lines":      {"fast line 25 hover", "slow line 25 hover", "slow line 25 -", "slow line 25 -", " line 0 -"},
-		"log":        {"gossip line 7 hover", "gossip line 0 -", "everybody line 7 hover", " line 0 -"},
-		"histograms": {"near line 27 -", "near line 24 hover", "far (12 more not finished) line 27 -", "far (12 more not finished) line 24 hover"},
-		"cdf":        {"near line 301 hover", "far line 301 hover", "far line 1 hover"},
-		"bars":       {"measured bar 2 hover", "theory bar 2 hover", "worst run bar 2 hover", " line 0 -"},
-	} {
-		o := optionOf(t, all[name])
-		var got []string
-		for _, s := range o.Series {
-			hover := "-"
-			if s.Tooltip == nil {
-				hover = "hover"
-			}
-			got = append(got, fmt.Sprintf("%s %s %d %s", s.Name, s.Type, len(s.Data), hover))
-		}
-		if !slices.Equal(got, want) {
-			t.Errorf("%s: series %q, want %q", name, got, want)
-		}
-		if o.YAxis[0].Name == "" {
-			t.Errorf("%s: axes %v and %v", name, o.XAxis, o.YAxis)
-		}
-	}
-	if o := optionOf(t, all["log"]); o.XAxis[0].Type != "log" || o.YAxis[0].Type != "log" {
-		t.Errorf("logarithmic axes are %v and %v", o.XAxis, o.YAxis)
-	}
-	lines := optionOf(t, all["lines"])
-	if point := values(t, lines.Series[1].Data[24]); !slices.Equal(point, []float64{24, -4.32, -4.82, -3.82}) {
-		t.Errorf("the last point is %v, want 24, −4.32 and its interval", point)
-	}
-	if n := len(lines.Series[4].MarkLine.Data); n != 1 {
-		t.Errorf("%d mark lines, want 1", n)
-	}
-}
-
-// values are an item's numbers.
-func values(t *testing.T, data json.RawMessage) []float64 {
-	t.Helper()
-	var list []float64
-	var one struct{ Value []float64 }
-	if json.Unmarshal(data, &list) == nil {
-		return list
-	}
-	if err := json.Unmarshal(data, &one); err != nil {
-		t.Fatal(err)
-	}
-	return one.Value
 }
 
 // TestCharts draws whatever data comes: a picture or an error, never a panic.
@@ -204,12 +115,11 @@ func TestCharts(t *testing.T) {
 	})
 }
 
-// sound checks the forms of a picture that could be drawn.
-// It returns the SVG and the option that it has checked.
-func sound(t interface{ Fatalf(string, ...any) }, p *Picture) (svg, option string) {
+// sound checks the SVG of a picture that could be drawn, and returns it.
+func sound(t interface{ Fatalf(string, ...any) }, p *Picture) string {
 	data, err := p.SVG()
 	if err != nil {
-		return "", ""
+		return ""
 	}
 	if err := wellFormed(string(data)); err != nil {
 		t.Fatalf("%v", err)
@@ -219,11 +129,7 @@ func sound(t interface{ Fatalf(string, ...any) }, p *Picture) (svg, option strin
 	if strings.Contains(body, "NaN") || strings.Contains(body, "Inf") || len(data) > 64_000 {
 		t.Fatalf("an SVG of %d bytes, perhaps with NaN in it", len(data))
 	}
-	option, err = p.Option()
-	if !errors.Is(err, ErrNoOption) && (err != nil || !json.Valid([]byte(option))) {
-		t.Fatalf("option %q: %v", option, err)
-	}
-	return string(data), option
+	return string(data)
 }
 
 var readersText = regexp.MustCompile(`(?s)<title>.*</desc>|<text[^>]*>[^<]*</text>`)

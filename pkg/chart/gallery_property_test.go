@@ -2,7 +2,6 @@ package chart
 
 import (
 	"bytes"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -38,9 +37,6 @@ func TestGalleryAnything(t *testing.T) {
 					if err := checkPicture(p); err != nil {
 						t.Fatal(err)
 					}
-				}
-				if o, err := p.Option(); err != ErrNoOption && (err != nil || !json.Valid([]byte(o))) {
-					t.Fatalf("option %q: %v", o, err)
 				}
 			})
 			if drawn == 0 {

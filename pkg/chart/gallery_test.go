@@ -94,7 +94,7 @@ func shrink(b draw.Rectangle, by draw.Length) draw.Rectangle {
 }
 
 // TestGalleryGolden compares each example with the one that was looked at, and
-// its PNG and option with those of the same data.
+// its PNG with that of the same data.
 func TestGalleryGolden(t *testing.T) {
 	again := gallery()
 	for name, p := range gallery() {

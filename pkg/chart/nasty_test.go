@@ -1,10 +1,10 @@
 package chart
 
 import (
-	"encoding/json"
-	"errors"
 	"fmt"
+	"image/color"
 	"math"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -66,36 +66,11 @@ func TestNasty(t *testing.T) {
 			if err := p.Err(); err != nil {
 				t.Fatal(err)
 			}
-			svg, first := sound(t, p)
+			svg := sound(t, p)
 			if mustSVG(t, p) != svg {
 				t.Error("the same data gives another SVG")
 			}
-			if second, _ := p.Option(); first != second || len(first) > 200_000 {
-				t.Errorf("the same data gives another option, or one of %d bytes", len(first))
-			}
 		})
-	}
-}
-
-// TestNumbersBeyondOptions: only what echarts would draw wrongly has no
-// option, alone and among panels.
-func TestNumbersBeyondOptions(t *testing.T) {
-	beyond := map[string]bool{"tiny": true, "huge": true, "far": true, "one point": true, "decades": true, "near": true}
-	for name, p := range nasty() {
-		if _, err := p.Option(); errors.Is(err, ErrNoOption) != beyond[name] {
-			t.Errorf("%s: the option's error is %v", name, err)
-		}
-	}
-	for _, scale := range []float64{1e-9, 1e-3, 1e15} {
-		p := Lines(Spec{}, Series{X: []float64{0, scale}, Y: []float64{scale, 2 * scale}})
-		if _, err := p.Option(); err != nil {
-			t.Errorf("numbers about %v: %v", scale, err)
-		}
-	}
-	one := Lines(Spec{}, Series{X: []float64{1, 2}, Y: []float64{1, 2}})
-	other := Lines(Spec{}, Series{X: []float64{1, 2}, Y: []float64{1e15, 1e15 + 1}})
-	if _, err := Panels(Spec{}, one, other).Option(); !errors.Is(err, ErrNoOption) {
-		t.Errorf("a panel that echarts cannot draw: %v", err)
 	}
 }
 
@@ -113,29 +88,30 @@ func TestManyBars(t *testing.T) {
 		}
 		p := Panels(Spec{}, list...)
 		svg := mustSVG(t, p)
-		option, err := p.Option()
-		if err != nil || len(svg) > 60_000 || len(option) > 200_000 {
-			t.Errorf("%d panels of 8 samples in %d bins have %d bytes of SVG and %d of option, %v", panels, maxBins, len(svg), len(option), err)
+		if len(svg) > 60_000 {
+			t.Errorf("%d panels of 8 samples in %d bins have %d bytes of SVG", panels, maxBins, len(svg))
 		}
-		var o struct {
-			Series []struct {
-				Data    [][]float64
-				Tooltip any
-			}
+		bars := slices.DeleteFunc(layersOf(p), func(l layer) bool { _, ok := l.(counted); return !ok })
+		if len(bars) != 8*panels {
+			t.Errorf("%d panels of 8 samples have %d sets of bars", panels, len(bars))
 		}
-		if err := json.Unmarshal([]byte(option), &o); err != nil {
-			t.Fatal(err)
-		}
-		for _, s := range o.Series {
+		for _, l := range bars {
 			sum := 0.0
-			for _, v := range s.Data {
-				sum += v[1]
+			for _, n := range l.(counted).counts {
+				sum += n
 			}
-			if s.Tooltip == nil && sum != 2000 {
+			if sum != 2000 {
 				t.Errorf("%d panels: the bars of 2000 values hold %v", panels, sum)
 			}
 		}
 	}
+}
+
+func layersOf(p *Picture) (layers []layer) {
+	for _, pane := range p.frame.panes {
+		layers = append(layers, pane.layers...)
+	}
+	return layers
 }
 
 // TestPanelsMatch: a series looks the same in every panel, and others do not.
@@ -150,33 +126,19 @@ func TestPanelsMatch(t *testing.T) {
 	sample := CDF(Spec{}, Sample{Name: "raft", Values: []float64{0.2, 0.7}, Unfinished: 1}, Sample{Name: "gossip", Values: []float64{0.3, 0.9}})
 	bins := Histogram(Spec{}, 5, Sample{Name: "gossip", Values: []float64{0.3, 0.9}}, Sample{Values: []float64{0.5}})
 	p := Panels(Spec{}, series("paxos", "raft"), series("raft", "gossip", "paxos"), sample, bins)
-	option, err := p.Option()
-	if err != nil {
-		t.Fatal(err)
-	}
-	var o struct {
-		Series []struct {
-			Name      string
-			ItemStyle struct{ Color, BorderColor string }
-		}
-	}
-	if err := json.Unmarshal([]byte(option), &o); err != nil {
-		t.Fatal(err)
-	}
 	want := map[string]string{"paxos": hex(palette[0]), "raft": hex(palette[1]), "gossip": hex(palette[2])}
 	seen := map[string]int{}
-	for _, s := range o.Series {
-		got := s.ItemStyle.Color
-		if s.ItemStyle.BorderColor != "" {
-			got = s.ItemStyle.BorderColor
+	for _, pane := range p.frame.panes {
+		for i, name := range pane.labels {
+			got := hex(pane.look(i).colour)
+			if c, named := want[name]; named && c != got {
+				t.Errorf("a series of %s is %s, want %s", name, got, c)
+			}
+			seen[name]++
 		}
-		if c, named := want[s.Name]; named && c != got {
-			t.Errorf("a series of %s is %s, want %s", s.Name, got, c)
-		}
-		seen[s.Name]++
 	}
-	if seen["paxos"] < 2 || seen["raft"] < 3 || seen["gossip"] < 3 {
-		t.Errorf("the option's series are %v", seen)
+	if seen["paxos"] != 2 || seen["raft"] != 3 || seen["gossip"] != 3 {
+		t.Errorf("the panels' series are %v", seen)
 	}
 	if svg := mustSVG(t, p); strings.Count(svg, `stroke="`+hex(palette[2])) < 3 {
 		t.Error("gossip is not drawn in its colour in three panels")
@@ -186,3 +148,5 @@ func TestPanelsMatch(t *testing.T) {
 		t.Error("a panel remembers the look that it had elsewhere")
 	}
 }
+
+func hex(c color.RGBA) string { return fmt.Sprintf("#%02x%02x%02x", c.R, c.G, c.B) }

@@ -156,16 +156,13 @@ func wellFormed(document string) error {
 func TestWrite(t *testing.T) {
 	p := Lines(Spec{Title: "a"}, Series{X: []float64{1, 2}, Y: []float64{3, 4}})
 	dir := t.TempDir()
-	for _, name := range []string{"a.svg", "a.PNG", "a.json"} {
+	for _, name := range []string{"a.svg", "a.PNG"} {
 		if err := p.Write(filepath.Join(dir, name)); err != nil {
 			t.Error(err)
 		}
 	}
-	if err := p.Write(filepath.Join(dir, "a.pdf")); err == nil || !strings.Contains(err.Error(), ".svg, .png or .json") {
+	if err := p.Write(filepath.Join(dir, "a.pdf")); err == nil || !strings.Contains(err.Error(), ".svg or .png") {
 		t.Errorf("a.pdf: %v", err)
-	}
-	if err := SpaceTime(everything(), View{}).Write(filepath.Join(dir, "b.json")); err != ErrNoOption {
-		t.Errorf("a diagram's option: %v", err)
 	}
 	var none *Picture
 	if none.Err() == nil || none.Text() == "" {

@@ -3,7 +3,6 @@ package course
 //lint:file-ignore SA1019 Released notebooks call Run, so it is still tested.
 
 import (
-	"fmt"
 	"strings"
 	"testing"
 
@@ -151,32 +150,5 @@ func TestPanicEndsTheRun(t *testing.T) {
 				t.Errorf("%s, %s: %s", name, r.Name, r.Message)
 			}
 		}
-	}
-}
-
-func TestRunNamesAWrongCheck(t *testing.T) {
-	idle := new(exercise.Idle)
-	for _, c := range []struct {
-		name, want string
-		run        func()
-	}{
-		{"crdt", `check "list"`, func() { crdt.Run("list", 1, idle, nil, nil) }},
-		{"failover", `no check "clam"`, func() { failover.Run("clam", 1, idle) }},
-		{"failuredetector", `no check "crush"`, func() { failuredetector.Run("crush", 1, idle) }},
-		{"gossiping", `no check "los"`, func() { gossiping.Run("los", 1, idle) }},
-		{"longestchain", `no check "fork"`, func() { longestchain.Run("fork", 1, idle) }},
-		{"raftelection", `no check "vote"`, func() { raftelection.Run("vote", 1, idle) }},
-		{"raftlog", `no check "appends"`, func() { raftlog.Run("appends", 1, idle) }},
-		{"raftrecovery", `no check "promises"`, func() { raftrecovery.Run("promises", 1, idle) }},
-		{"synod", `no check "promises"`, func() { synod.Run("promises", 1, idle, idle) }},
-	} {
-		t.Run(c.name, func(t *testing.T) {
-			defer func() {
-				if r := recover(); !strings.Contains(fmt.Sprint(r), c.want) {
-					t.Errorf("want a panic with %q, got %v", c.want, r)
-				}
-			}()
-			c.run()
-		})
 	}
 }

@@ -1,9 +1,6 @@
 package exercise
 
-import (
-	"github.com/faultline-go/faultline/pkg/internal/catalog"
-	"github.com/faultline-go/faultline/pkg/sim"
-)
+import "github.com/faultline-go/faultline/pkg/sim"
 
 // Cluster describes the processes that an exercise's nodes expect on a real network.
 type Cluster struct {
@@ -26,20 +23,12 @@ type Cluster struct {
 	Messages []any
 }
 
-// cluster returns e.Cluster, or what an exercise of an earlier release has declared in its place.
-func (e *Exercise) cluster() Cluster {
-	if entry, ok := catalog.Of(e.Name); ok {
-		return Cluster(entry.Cluster)
-	}
-	return e.Cluster
-}
-
 // Partners describes the processes of a real cluster that the student does not write, such as
 // a time server, when the student's servers run the given role. The function returns the
 // node of such a process, and nil for any other. The messages hold a value of each type that
 // only these processes handle.
 func (e *Exercise) Partners(servers int, role string) (node func(sim.ID) sim.Node, messages []any) {
-	cluster := e.cluster()
+	cluster := e.Cluster
 	return func(id sim.ID) sim.Node {
 		if cluster.Partner == nil {
 			return nil
@@ -51,7 +40,7 @@ func (e *Exercise) Partners(servers int, role string) (node func(sim.ID) sim.Nod
 // Host returns the process of a real cluster that runs one of the student's nodes. In most
 // exercises that is the node itself.
 func (e *Exercise) Host(id sim.ID, servers int, node sim.Node) sim.Node {
-	if host := e.cluster().Host; host != nil {
+	if host := e.Cluster.Host; host != nil {
 		return host(id, servers, node)
 	}
 	return node

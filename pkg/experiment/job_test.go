@@ -7,6 +7,7 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"path/filepath"
 	"runtime"
 	"strings"
 	"testing"
@@ -123,7 +124,7 @@ func TestMergeIsConcatenation(t *testing.T) {
 		}
 	}
 	lines := parts.String()
-	merged, err := Merge(strings.NewReader(lines + lines)) // a repeated part counts once
+	merged, err := mergeText(t, lines+lines) // a repeated part counts once
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -140,7 +141,7 @@ func TestMergeIsConcatenation(t *testing.T) {
 		`{"experiment":"x","seed":1}`: `no experiment "x"`,
 		"":                            "no runs",
 	} {
-		if _, err := Merge(strings.NewReader(text)); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := mergeText(t, text); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("merging %.40q…: %v, want %q", text, err, want)
 		}
 	}
@@ -150,7 +151,7 @@ func FuzzMerge(f *testing.F) {
 	f.Add(`{"experiment":"ack-chain","seed":1,"params":{"loss":0.3},"metrics":{"both":1}}`)
 	f.Add("{}\n[]")
 	f.Fuzz(func(t *testing.T, text string) {
-		results, err := Merge(strings.NewReader(text))
+		results, err := mergeText(t, text)
 		if (err == nil) != (len(results) > 0) {
 			t.Errorf("%q: %d results and error %v", text, len(results), err)
 		}
@@ -228,4 +229,14 @@ func TestJobsThatCannotBeDoneAreRefusedAtOnce(t *testing.T) {
 			t.Errorf("%v, want %q", err, want)
 		}
 	}
+}
+
+// mergeText merges one file with this text.
+func mergeText(t *testing.T, text string) (Results, error) {
+	path := filepath.Join(t.TempDir(), "part.jsonl")
+	if err := os.WriteFile(path, []byte(text), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	merged, err := MergeFiles(path)
+	return merged.Results, err
 }

@@ -130,21 +130,6 @@ func run(events int) *sim.Trace {
 	return trace
 }
 
-func TestTrace(t *testing.T) {
-	out, _ := capture(t, func() { Trace(run(3)) })
-	if strings.Count(out, "timer tick") != 3 || strings.Contains(out, "more events") {
-		t.Errorf("three events print %q", out)
-	}
-	out, _ = capture(t, func() { Trace(run(1000)) })
-	if strings.Count(out, "\n") != maxLines+1 || !strings.HasSuffix(out, "… and 800 more events\n") {
-		t.Errorf("a thousand events print %d lines, ending in %q", strings.Count(out, "\n"), out[len(out)-40:])
-	}
-	_, code := capture(t, func() { stderrOf(t, func() { Trace(nil) }) })
-	if code != 2 {
-		t.Errorf("no trace exits with %d", code)
-	}
-}
-
 func TestMarkdown(t *testing.T) {
 	if out, _ := capture(t, func() { Markdown("**50 %** are lost") }); out != "**50 %** are lost\n" {
 		t.Errorf("got %q", out)

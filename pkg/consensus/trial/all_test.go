@@ -1,14 +1,12 @@
 package trial_test
 
 import (
-	"context"
 	"fmt"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/consensus"
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
 	"github.com/faultline-go/faultline/pkg/explore"
@@ -56,23 +54,24 @@ func adding(bug string) trial.Service {
 		Command: func(int, uint64) any { return consensus.Add{Key: "x", Amount: 1} }}
 }
 
-func TestSearchAllFindsShortestRuns(t *testing.T) {
+func TestAnExhaustiveSearchFindsRunsThatReplay(t *testing.T) {
 	replicas := adding("")
 	replicas.Servers, replicas.Operations, replicas.Weather = 2, 1, trial.Fair
 	for _, c := range []struct {
 		service trial.Service
-		events  int
+		bounds  trial.Bounds
+		faults  explore.Space
 		want    string
 	}{
-		{adding("no sessions"), 4, "linearizability: violated"},
-		{adding("no sync"), 7, "linearizability: violated"},
-		{adding("invents"), 1, "validity: violated"},
-		{adding("panics"), 1, "out of order"},
-		{replicas, 4, "linearizability: violated"},
+		{adding("no sessions"), trial.Bounds{Clients: 1, Operations: 2}, explore.Space{Duplicates: 1}, "linearizability: violated"},
+		{adding("no sync"), trial.Bounds{Clients: 1, Operations: 2}, explore.Space{Crashes: 1}, "linearizability: violated"},
+		{adding("invents"), trial.Bounds{Clients: 1, Operations: 1}, explore.Space{}, "validity: violated"},
+		{adding("panics"), trial.Bounds{Clients: 1, Operations: 1}, explore.Space{}, "out of order"},
+		{replicas, trial.Bounds{Clients: 2, Operations: 1}, explore.Space{Timers: 1}, "linearizability: violated"},
 	} {
-		v, err := trial.SearchAll(t.Context(), c.service, time.Minute)
-		if err != nil || v.Outcome != explore.Broken || v.Events != c.events || !strings.Contains(v.String(), c.want) {
-			t.Errorf("%v, %v; want %s at event %d", v, err, c.want, c.events)
+		v, err := trial.SearchWithin(t, c.service, c.bounds, c.faults)
+		if err != nil || v.Outcome != explore.Broken || !strings.Contains(v.Err.Error(), c.want) {
+			t.Errorf("%v, %v; want %s", v, err, c.want)
 			continue
 		}
 		data, err := sim.EncodeSchedule(v.Schedule)
@@ -81,56 +80,18 @@ func TestSearchAllFindsShortestRuns(t *testing.T) {
 		}
 		saved, _ := sim.DecodeSchedule(data)
 		r, err := trial.Replay(c.service, saved)
-		if !strings.Contains(fmt.Sprint(r.Err(), err), v.Err.Error()) {
+		if first, _, _ := strings.Cut(v.Err.Error(), "\n"); !strings.Contains(fmt.Sprint(r.Err(), err), first) {
 			t.Errorf("found %v, replayed %v, %v", v.Err, r.Err(), err)
 		}
-		w, _ := sim.New(v.Schedule, v.Node)
-		if w.Run(v.Schedule.Budget.Time); fmt.Sprint(w.Outputs()) != fmt.Sprint(r.World.Outputs()) || len(w.Trace().Events) == 0 {
-			t.Errorf("the viewer would show %v instead of %v", w.Outputs(), r.World.Outputs())
-		}
 	}
 }
 
-func TestSearchAllSaysWhatItJudged(t *testing.T) {
-	trial.WithMostBudget(t, 1)
-	fair, also := adding("no sync"), adding("invents")
-	fair.Weather = trial.Fair
-	also.Properties, also.Also = []string{"agreement", "mine"}, func(*sim.World) []check.Verdict { return []check.Verdict{{Property: "mine", Outcome: check.Violated}} }
-	also.Clients, also.Operations = 1, 1
-	for want, s := range map[string]trial.Service{
-		"integrity, linearizability in any run with\n  clients ≤ 2, operations each ≤ 2, timers ≤ 1, duplicates ≤ 1, crashes ≤ 1\nnot covered: termination\nassumes": adding(""),
-		"timers ≤ 1, duplicates ≤ 0, crashes ≤ 0\nnot covered": fair,
-		"vacuous: no client gets an answer":                    adding("silent"),
-		"no violation of agreement in any run with\n  clients ≤ 1, operations each ≤ 1, timers ≤ 1, duplicates ≤ 1, crashes ≤ 1\nnot covered: termination, the properties of Service.Also": also,
-	} {
-		if v, err := trial.SearchAll(t.Context(), s, time.Minute); err != nil || !strings.Contains(v.String(), want) {
-			t.Errorf("%v, %v; want %s", v, err, want)
+func TestAnExhaustiveSearchHoldsOnlyIfAClientGetsAnAnswer(t *testing.T) {
+	bounds, faults := trial.Bounds{Clients: 2, Operations: 1}, explore.Space{Timers: 1, Duplicates: 1, Crashes: 1}
+	for bug, want := range map[string]explore.Outcome{"": explore.Holds, "silent": explore.Vacuous} {
+		if v, err := trial.SearchWithin(t, adding(bug), bounds, faults); err != nil || v.Outcome != want {
+			t.Errorf("with the bug %q: %v, %v", bug, v, err)
 		}
-	}
-}
-
-func TestSearchAllStops(t *testing.T) {
-	ctx, cancel := context.WithCancel(t.Context())
-	cancel()
-	if v, err := trial.SearchAll(ctx, adding(""), time.Minute); err != nil || v.Outcome != explore.Stopped || len(v.Bounds) > 0 {
-		t.Error(v, err)
-	}
-	start := time.Now()
-	if v, err := trial.SearchAll(t.Context(), membership(true), 100*time.Millisecond); err != nil || v.Outcome == explore.Broken || time.Since(start) > 30*time.Second {
-		t.Error(v, err, time.Since(start))
-	}
-}
-
-func TestSearchAllRefusals(t *testing.T) {
-	timed, live, unknown := adding(""), adding(""), adding("")
-	timed.Timed, live.Properties, unknown.Command = true, []string{"termination"}, func(int, uint64) any { return Take{} }
-	for want, s := range map[string]trial.Service{"Timed": timed, "can judge none": live, "Once": decision(), "New is nil": {}, "set Service.Model": unknown} {
-		if v, err := trial.SearchAll(t.Context(), s, time.Minute); !strings.Contains(fmt.Sprint(err), want) {
-			t.Errorf("%v, %v; want %s", v, err, want)
-		}
-	}
-	if _, err := trial.SearchAll(t.Context(), adding(""), 0); err == nil {
-		t.Error("no time limit")
 	}
 }
 

@@ -1,6 +1,11 @@
 package trial
 
-import "testing"
+import (
+	"cmp"
+	"testing"
+
+	"github.com/faultline-go/faultline/pkg/explore"
+)
 
 // WithoutRareVariants makes Search use only its common portfolio until the test ends.
 func WithoutRareVariants(t testing.TB) {
@@ -9,9 +14,11 @@ func WithoutRareVariants(t testing.TB) {
 	t.Cleanup(func() { rare = all })
 }
 
-// WithMostBudget makes SearchAll stop raising timers and faults at n until the test ends.
-func WithMostBudget(t testing.TB, n int) {
-	before := mostBudget
-	mostBudget = n
-	t.Cleanup(func() { mostBudget = before })
+// SearchWithin searches all runs within the bounds, as package simtest does. It takes the
+// numbers of timers, duplicates and crashes from faults.
+func SearchWithin(t testing.TB, s Service, b Bounds, faults explore.Space) (explore.Verdict, error) {
+	return states(t.Context(), s, b, func(space *explore.Space) {
+		space.Timers, space.Duplicates = cmp.Or(faults.Timers, explore.None), faults.Duplicates
+		space.Crashes, space.Restarts = faults.Crashes, faults.Crashes
+	})
 }

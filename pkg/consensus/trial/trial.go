@@ -64,7 +64,7 @@ type Service struct {
 	// a row.
 	Command func(client int, op uint64) any
 	// Workload, if not nil, replaces Command with commands that also depend on the seed of the
-	// run. A schedule remembers that seed for Replay and Story. SearchAll and Node use seed 1.
+	// run. A schedule remembers that seed for Replay and Story. An exhaustive search uses seed 1.
 	Workload func(seed uint64, client int, op uint64) any
 	// Model is the sequential specification of the state machine. Its inputs are commands, and
 	// its outputs are the Answer of a Reply. If its Apply is nil, the model is a

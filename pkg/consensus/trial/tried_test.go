@@ -1,7 +1,6 @@
 package trial_test
 
 import (
-	"context"
 	"strings"
 	"testing"
 	"time"
@@ -57,7 +56,7 @@ func (s *batcher) Timer(env sim.Env, name string) {
 	s.waiting = nil
 }
 
-func TestSearchAllTriesACrashIfAnswersNeedATimer(t *testing.T) {
+func TestAnExhaustiveSearchTriesACrashIfAnswersNeedATimer(t *testing.T) {
 	sample.Slow(t)
 	s := trial.Service{Servers: 1, Others: 2, New: func(sim.ID) sim.Node { return &batcher{} }}
 	s.Command = func(client int, op uint64) any {
@@ -66,24 +65,8 @@ func TestSearchAllTriesACrashIfAnswersNeedATimer(t *testing.T) {
 		}
 		return consensus.Get{Key: "x"}
 	}
-	if v, err := trial.SearchAll(t.Context(), s, 2*time.Minute); err != nil || v.Outcome != explore.Broken || v.Bounds[0].Crashes != 1 {
-		t.Error(v, err)
-	}
-}
-
-func TestSearchAllDoesNotHoldWithoutACrash(t *testing.T) {
-	ctx, cancel := context.WithCancel(t.Context())
-	defer cancel()
-	s := adding("")
-	command := s.Command
-	s.Command = func(client int, op uint64) any {
-		if op == 2 { // the second search has begun
-			cancel()
-		}
-		return command(client, op)
-	}
-	v, err := trial.SearchAll(ctx, s, time.Minute)
-	if err != nil || v.Outcome != explore.Stopped || !strings.HasPrefix(v.String(), "stopped before it had searched crashes or duplicates; no violation") {
+	bounds, faults := trial.Bounds{Clients: 1, Operations: 2}, explore.Space{Timers: 2, Crashes: 1}
+	if v, err := trial.SearchWithin(t, s, bounds, faults); err != nil || v.Outcome != explore.Broken {
 		t.Error(v, err)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/consensus/generals"
+	"github.com/faultline-go/faultline/pkg/lesson"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -39,7 +40,7 @@ func TestEveryPlanIsWeak(t *testing.T) {
 	}
 }
 
-type idle struct{ Idle }
+type idle struct{ lesson.Idle }
 
 func TestNothingEarnsNothing(t *testing.T) {
 	report := Check(new(idle), new(idle), func(Plan) Treason { return Treason{} })
@@ -51,7 +52,7 @@ func TestNothingEarnsNothing(t *testing.T) {
 }
 
 // forger writes the commander's name.
-type forger struct{ Idle }
+type forger struct{ lesson.Idle }
 
 func (*forger) Start(env sim.Env) {
 	env.Send(2, Letter{Attack: true, Signers: []sim.ID{Commander, env.ID()}})
@@ -66,8 +67,7 @@ func TestNobodyWritesAnothersName(t *testing.T) {
 
 func TestMisuseIsNamed(t *testing.T) {
 	for want, misuse := range map[string]func(){
-		`no check "liars"`:        func() { Check(new(idle), new(idle), nil, "liars") },
-		`choose from loyal, liar`: func() { Run(new(idle), "treason") },
+		`no check "liars"`: func() { Check(new(idle), new(idle), nil, "liars") },
 	} {
 		func() {
 			defer func() {

@@ -3,6 +3,7 @@ package byzantine
 import (
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/lesson"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -13,7 +14,7 @@ func TestTheClustersCommanderIsHeardInTheFirstRound(t *testing.T) {
 			if partner := clusterPartner(id, config.Nodes, role); partner != nil {
 				return partner
 			}
-			return Idle{}
+			return lesson.Idle{}
 		})
 		if err != nil {
 			t.Fatal(err)

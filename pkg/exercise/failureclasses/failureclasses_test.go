@@ -8,11 +8,12 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/broadcast"
 	"github.com/faultline-go/faultline/pkg/exercise/failureclasses"
+	"github.com/faultline-go/faultline/pkg/lesson"
 )
 
 type (
 	Relay  struct{ broadcast.Eager }
-	Bracha struct{ failureclasses.Idle }
+	Bracha struct{ lesson.Idle }
 )
 
 // trusting takes every process for correct.
@@ -34,7 +35,6 @@ func TestMisuseIsNamed(t *testing.T) {
 	for want, misuse := range map[string]func(){
 		"Bracha was given in place of Relay": func() { failureclasses.Check(trusting, new(Bracha), new(Relay)) },
 		"a node is nil":                      func() { failureclasses.Check(trusting, nil, new(Bracha)) },
-		"there is no check \"crashed\"":      func() { failureclasses.Run("crashed", 1, new(Relay), new(Bracha)) },
 		"has no check \"los\"":               func() { failureclasses.Check(trusting, new(Relay), new(Bracha), "los") },
 	} {
 		func() {

@@ -5,19 +5,20 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/exercise/play"
+	"github.com/faultline-go/faultline/pkg/lesson"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
 // silent never casts a slashable vote and never convicts an innocent validator.
-type silent struct{ Idle }
+type silent struct{ lesson.Idle }
 
 // eager votes for every target and accuses every voter.
-type eager struct{ Idle }
+type eager struct{ lesson.Idle }
 
 func (eager) Receive(env sim.Env, _ sim.ID, message any) {
 	switch m := message.(type) {
 	case Offer:
-		ToAll(env, Vote{Validator: env.ID(), Target: m.Target})
+		lesson.SendAll(env, Vote{Validator: env.ID(), Target: m.Target})
 	case Vote:
 		env.Output(Evidence{m, m})
 	}
@@ -57,11 +58,11 @@ func TestACardSaysThatProgressVaries(t *testing.T) {
 }
 
 // forgetful votes from the genesis block, whatever has been justified since.
-type forgetful struct{ Idle }
+type forgetful struct{ lesson.Idle }
 
 func (forgetful) Receive(env sim.Env, _ sim.ID, message any) {
 	if m, ok := message.(Offer); ok {
-		ToAll(env, Vote{Validator: env.ID(), Target: m.Target})
+		lesson.SendAll(env, Vote{Validator: env.ID(), Target: m.Target})
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/lesson"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -33,7 +34,7 @@ func TestPlansHaveTheirEnds(t *testing.T) {
 	}
 }
 
-type idle struct{ Idle }
+type idle struct{ lesson.Idle }
 
 func TestNothingEarnsNothing(t *testing.T) {
 	report := Check(new(idle), func(Plan) int { return 0 })
@@ -46,10 +47,7 @@ func TestNothingEarnsNothing(t *testing.T) {
 
 func TestMisuseIsNamed(t *testing.T) {
 	for want, misuse := range map[string]func(){
-		`no check "los"`:        func() { Check(new(idle), nil, "los") },
-		"cannot run with key 6": func() { Run(new(idle), 6, "A", 1) },
-		`messengers of "C"`:     func() { Run(new(idle), 1, "C") },
-		"in rounds [6]":         func() { Run(new(idle), 1, "both", 6) },
+		`no check "los"`: func() { Check(new(idle), nil, "los") },
 	} {
 		func() {
 			defer func() {

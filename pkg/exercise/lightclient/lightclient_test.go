@@ -5,11 +5,12 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/lesson"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
 // denier confirms nothing, which is safe but useless.
-type denier struct{ Idle }
+type denier struct{ lesson.Idle }
 
 func (*denier) Receive(env sim.Env, _ sim.ID, message any) {
 	if _, ok := message.(Ask); ok {

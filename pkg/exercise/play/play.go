@@ -7,9 +7,6 @@ import (
 	"fmt"
 	"maps"
 	"math"
-	"os"
-	"slices"
-	"strings"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
@@ -68,24 +65,6 @@ func (r Repertoire) Checks() []exercise.Check {
 			}}
 	}
 	return list
-}
-
-// Trace runs the scenario of that name once. It writes what goes wrong to the
-// standard error, and panics if there is no such scenario.
-func (r Repertoire) Trace(name string, seed uint64, nodes exercise.Nodes) *sim.Trace {
-	i := slices.IndexFunc(r.Scenarios, func(s Scenario) bool { return s.Name == name })
-	if i < 0 {
-		var names []string
-		for _, s := range r.Scenarios {
-			names = append(names, s.Name)
-		}
-		panic(fmt.Sprintf("there is no check %q: choose from %s", name, strings.Join(names, ", ")))
-	}
-	stage, outcome := r.perform(i, seed, exercise.Native(nodes))
-	if !outcome.Passed {
-		fmt.Fprintln(os.Stderr, outcome.Message)
-	}
-	return stage.Trace()
 }
 
 // perform plays scenario i. The run is always recorded: plays read what the

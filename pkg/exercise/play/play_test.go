@@ -101,14 +101,6 @@ func TestClients(t *testing.T) {
 	})
 }
 
-func TestRarest(t *testing.T) {
-	often := exercise.Mistake{Name: "often", Shows: map[string]string{"a": "x", "b": "x"}}
-	once := exercise.Mistake{Name: "once", Shows: map[string]string{"b": "x"}}
-	if list := Rarest([]exercise.Mistake{often}, []exercise.Mistake{once}); list[0].Name != "once" || len(list) != 2 {
-		t.Errorf("the order is %v", list)
-	}
-}
-
 // counter tells everybody the next number, and one too many after 7.
 type counter struct{ exercise.Idle }
 

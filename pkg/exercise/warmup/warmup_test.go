@@ -5,11 +5,12 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/lesson"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
 // pinger sends a Ping every Timeout, whatever it receives.
-type pinger struct{ Idle }
+type pinger struct{ lesson.Idle }
 
 func (p pinger) Start(env sim.Env) { p.Timer(env, "ping") }
 

@@ -72,8 +72,6 @@ type Run struct {
 	// Notebook is the notebook that the cell is in, if the front end has sent it.
 	// The cell then sees other cells as they stand, not as they were run last.
 	Notebook *Notebook
-	// Deprecated: Order is ignored. Notebook gives the order of the cells.
-	Order string
 }
 
 func (r Run) page() page { return page{id: r.ID, number: r.Number, source: r.Source} }

@@ -284,7 +284,7 @@ func (n *Notebook) fault(p *part, complain complaints) string {
 	if err != nil {
 		return "does not compile: " + err.Error()
 	}
-	if _, refusal := Inspect(code, coinPackage); refusal != "" {
+	if refusal := Inspect(code, coinPackage); refusal != "" {
 		return "cannot be graded. " + refusal
 	}
 	if complain == nil {

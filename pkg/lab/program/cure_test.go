@@ -97,20 +97,19 @@ func (c *cellCompiler) complaint(t *testing.T, source string) (message string, l
 	if err != nil {
 		t.Fatal(err)
 	}
-	body := Text(units)
-	header, err := Header(body, cell.Imports, func(name string) string {
-		if name == "sim" {
-			return simPath
-		}
-		if slices.Contains([]string{"fmt", "math", "slices", "strings", "time"}, name) {
-			return name
-		}
-		return ""
+	bind(units, cell.Imports, library{
+		named: func(name string) []string {
+			if name == "sim" {
+				return []string{simPath}
+			}
+			if slices.Contains([]string{"fmt", "math", "slices", "strings", "time"}, name) {
+				return []string{name}
+			}
+			return nil
+		},
+		has: func(path, member string) (has, known bool) { return false, false },
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	file, err := parser.ParseFile(c.files, "", header+body, parser.SkipObjectResolution)
+	file, err := parser.ParseFile(c.files, "", submission(units, cell.Imports), parser.SkipObjectResolution)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -99,42 +99,41 @@ func gradedLibrary(exercise string) library {
 const maxSubmission = 1 << 20 // bytes
 
 // Inspect returns a sentence that says why the grader refuses to compile a
-// submission, or "" if it does not, and whether the submission calls its exercise's
-// Run. Syntax errors are left to the caller.
-func Inspect(code []byte, exercise string) (simulates bool, refusal string) {
+// submission, or "" if it does not. Syntax errors are left to the caller.
+func Inspect(code []byte, exercise string) (refusal string) {
 	if len(code) > maxSubmission {
-		return false, fmt.Sprintf("The code is %d bytes long; at most %d are graded.", len(code), maxSubmission)
+		return fmt.Sprintf("The code is %d bytes long; at most %d are graded.", len(code), maxSubmission)
 	}
 	files := token.NewFileSet()
 	file, err := parser.ParseFile(files, "submission.go", code, parser.ParseComments)
 	if err != nil {
-		return false, ""
+		return ""
 	}
 	for _, spec := range file.Imports {
 		if path, _ := strconv.Unquote(spec.Path.Value); !mayImport(exercise, path) {
-			return false, fmt.Sprintf("%s imports %q, which graded code may not: a node acts only through its Env.", placeOf(files, spec.Pos()), path)
+			return fmt.Sprintf("%s imports %q, which graded code may not: a node acts only through its Env.", placeOf(files, spec.Pos()), path)
 		}
 	}
 	for _, group := range file.Comments {
 		for _, comment := range group.List {
 			if d := directive.FindString(comment.Text); d != "" {
-				return false, fmt.Sprintf("%s uses %s, which graded code may not: remove that comment.", placeOf(files, comment.Pos()), d)
+				return fmt.Sprintf("%s uses %s, which graded code may not: remove that comment.", placeOf(files, comment.Pos()), d)
 			}
 		}
 	}
 	if refusal := inspectArrays(files, file); refusal != "" {
-		return false, refusal
+		return refusal
 	}
 	isNoHelper := func(name string) bool { return ast.IsExported(name) && !slices.Contains(nodeHelpers, name) }
 	if id := firstUse(file, lessonPackage, isNoHelper); id != nil {
-		return false, fmt.Sprintf("%s uses lesson.%s, but graded code may use only %s from that package.",
+		return fmt.Sprintf("%s uses lesson.%s, but graded code may use only %s from that package.",
 			placeOf(files, id.Pos()), id.Name, and(nodeHelpers))
 	}
 	isJudge := func(name string) bool { return name == "Check" || name == "Exercise" }
 	if id := firstUse(file, exercise, isJudge); id != nil { // they would tell a submission the answers
-		return false, fmt.Sprintf("%s uses the exercise's own %s, which graded code may not: leave that to the cells that check.", placeOf(files, id.Pos()), id.Name)
+		return fmt.Sprintf("%s uses the exercise's own %s, which graded code may not: leave that to the cells that check.", placeOf(files, id.Pos()), id.Name)
 	}
-	return firstUse(file, exercise, func(name string) bool { return name == "Run" }) != nil, ""
+	return ""
 }
 
 // directive finds comments to which the compiler, the linker or cgo listens;

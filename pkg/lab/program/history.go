@@ -20,11 +20,6 @@ func (b *Book) Delete(ids ...string) {
 // Reset forgets all cells.
 func (b *Book) Reset() { b.pages, b.fitted = nil, nil }
 
-// Failed does nothing.
-//
-// Deprecated: a cell's program does not depend on how other runs have ended.
-func (b *Book) Failed(source string) {}
-
 // adopt makes the cells of r.Notebook the history. The runs that came without a text follow them.
 func (b *Book) adopt(r Run) {
 	if b.numbers == nil {

@@ -67,11 +67,3 @@ func TestWhatAnAnswerNeeds(t *testing.T) {
 		}
 	}
 }
-
-func TestHeaderStillServesOldPrograms(t *testing.T) {
-	c := program.Read(3, "import (\n\"text/template\"\n\"html/template\"\n\"sort\"\n)\nvar own struct{ X int }\nfunc f(os int) { template.New(fmt.Sprint(own.X, nowhere.X)) }")
-	got, err := program.Header(program.Text(c.Units), c.Imports, func(name string) string { return map[string]string{"fmt": "fmt", "own": "own"}[name] })
-	if want := "package main\n\nimport  \"fmt\"\n\n//line cell-3:3\nimport  \"html/template\"\n\n"; got != want || err != nil {
-		t.Errorf("got %q and %v, want %q", got, err, want)
-	}
-}

@@ -138,7 +138,7 @@ func (b *Book) refusal(s *state, needed []*Unit) string {
 			}
 		}
 	}
-	if _, refusal := Inspect(submission(needed, s.imports), s.exercise); refusal != "" {
+	if refusal := Inspect(submission(needed, s.imports), s.exercise); refusal != "" {
 		return noPoints + refusal
 	}
 	return ""

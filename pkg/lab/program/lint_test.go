@@ -187,8 +187,8 @@ func TestSimilarCorrectCodeGetsNoWarning(t *testing.T) {
 func TestACheckRepeatsTheWarningsOfWhatItRuns(t *testing.T) {
 	const check = "import \"github.com/faultline-go/faultline/pkg/exercise/exactlyonce\"\n%%\nnb.Card(exactlyonce.Check(new(Client), nil, \"loss\"))"
 	n := &program.Notebook{Cells: []program.NotebookCell{
-		{ID: "a", Number: 1, Source: chartImports + "\nimport \"github.com/faultline-go/faultline/pkg/exercise/exactlyonce\""},
-		{ID: "b", Number: 2, Source: "type Client struct{ exactlyonce.Idle; n int }\nfunc (c Client) Start(env sim.Env) { c.n++ }\nfunc unused() { time.Sleep(5) }"},
+		{ID: "a", Number: 1, Source: chartImports + "\nimport \"github.com/faultline-go/faultline/pkg/lesson\"\nimport \"github.com/faultline-go/faultline/pkg/exercise/exactlyonce\""},
+		{ID: "b", Number: 2, Source: "type Client struct{ lesson.Idle; n int }\nfunc (c Client) Start(env sim.Env) { c.n++ }\nfunc unused() { time.Sleep(5) }"},
 		{ID: "c", Source: check, Grade: true},
 	}}
 	book := program.Book{Packages: packages(t)}
@@ -207,7 +207,7 @@ func TestACheckRepeatsTheWarningsOfWhatItRuns(t *testing.T) {
 func TestACheckWarnsOfAMisnamedHandler(t *testing.T) {
 	const check = "%%\nnb.Card(exactlyonce.Check(new(Client), nil, \"loss\"))"
 	n := &program.Notebook{Cells: []program.NotebookCell{
-		{ID: "a", Number: 1, Source: chartImports + "\nimport \"github.com/faultline-go/faultline/pkg/exercise/exactlyonce\"\ntype Client struct{ exactlyonce.Idle }"},
+		{ID: "a", Number: 1, Source: chartImports + "\nimport \"github.com/faultline-go/faultline/pkg/lesson\"\nimport \"github.com/faultline-go/faultline/pkg/exercise/exactlyonce\"\ntype Client struct{ lesson.Idle }"},
 		{ID: "b", Number: 2, Source: "func (c *Client) Recieve(sim.Env, sim.ID, any) {}"},
 		{ID: "c", Source: check, Grade: true},
 	}}

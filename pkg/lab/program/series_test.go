@@ -20,7 +20,7 @@ func TestOnlyThePartsOfASeriesMayImportItsPackage(t *testing.T) {
 		{"/lightclient", "", false},
 	} {
 		code := fmt.Appendf(nil, "package main\nimport _ %q", exercisePackage+c.imported)
-		if _, refusal := Inspect(code, exercisePackage+c.exercise); (refusal == "") != c.allowed {
+		if refusal := Inspect(code, exercisePackage+c.exercise); (refusal == "") != c.allowed {
 			t.Errorf("%s imports exercise%s, and the refusal is %q", c.exercise, c.imported, refusal)
 		}
 	}

@@ -37,7 +37,7 @@ func warnings(cells ...string) []string {
 // process is a notebook whose Receive has the given lines, from line 7 on.
 func process(body string) string {
 	return `type Node struct {
-	exactlyonce.Idle
+	lesson.Idle
 	votes map[sim.ID]int; last sim.ID; mu sync.Mutex; rw sync.RWMutex; once sync.Once; list []int
 }
 

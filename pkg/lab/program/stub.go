@@ -116,7 +116,7 @@ func (s *Stubs) Replace(cell, line int, complaint string) bool {
 func (s *Stubs) Screen(exercise string) (found bool) {
 	units, imports := incidental(s.Cells, exercise)
 	for _, u := range units {
-		if _, refusal := Inspect(submission([]*Unit{u}, imports), exercise); refusal != "" && len(s.Notes) < maxStubs {
+		if refusal := Inspect(submission([]*Unit{u}, imports), exercise); refusal != "" && len(s.Notes) < maxStubs {
 			last, _ := u.at(u.text)
 			s.Cells[s.index(u.Cell.Number)].write(u.Line-1, last, "")
 			s.Notes = append(s.Notes, fmt.Sprintf("`%s`, from %s, was left out for the checks. %s", u.title(), lines.CellName(u.Cell.Number), refusal))
@@ -194,7 +194,7 @@ func (s *Stubs) compile(packages Packages, exercise string, names []string) bool
 		}
 		units, imports := Answer(cells, exercise, names...)
 		code, err := Submission(units, imports, exercise)
-		if _, refusal := Inspect(code, exercise); err != nil || refusal != "" {
+		if refusal := Inspect(code, exercise); err != nil || refusal != "" {
 			if s.Screen(exercise) {
 				continue
 			}

@@ -111,39 +111,3 @@ func header(imports []Import) string {
 	}
 	return b.String()
 }
-
-// Header is the beginning of a file whose declarations are body: its package and
-// the imports that it needs. They are those given, the last one of each name,
-// and for a name that none of them has, the path that missing finds; "" is none.
-//
-// Deprecated: one name can stand for different packages in different cells, which a
-// header alone cannot express. Use [Submission] or [Book.Run].
-func Header(body string, imports []Import, missing func(name string) string) (string, error) {
-	c := &Cell{}
-	units, _, err := c.parse(opening + body)
-	if err != nil {
-		return "", err
-	}
-	if c.Main != nil {
-		units = append(units, c.Main)
-	}
-	declared, chosen := resolve(units), map[string]Import{}
-	for _, i := range imports {
-		chosen[i.Local()] = i
-	}
-	used := slices.DeleteFunc(slices.Clone(imports), func(i Import) bool { return i.Name != "_" && i.Name != "." })
-	for _, u := range units {
-		for _, m := range u.mentions {
-			if m.member == "" || declared[m.name] != nil {
-				continue
-			}
-			if _, ok := chosen[m.name]; !ok {
-				chosen[m.name] = Import{Path: missing(m.name)}
-			}
-			if chosen[m.name].Path != "" {
-				used = append(used, chosen[m.name])
-			}
-		}
-	}
-	return header(used), nil
-}

@@ -24,7 +24,7 @@ nb.Table([]string{"side"}, nb.Row{n * 111})
 nb.Show(chart.Lines(chart.Spec{Title: fmt.Sprint("Up to ", n), Height: 160}, chart.Series{X: []float64{0, 1}, Y: []float64{0, float64(n)}}))`
 	pictureCell = `%%
 nb.Show(chart.Lines(chart.Spec{Title: "66 terms", Height: 160}, chart.Series{X: []float64{0, 1}, Y: []float64{0, 1}}))`
-	serverCell = `type Server struct{ raftlog.Idle }
+	serverCell = `type Server struct{ lesson.Idle }
 
 func (s *Server) Receive(env sim.Env, from sim.ID, message any) {
 	if from < 0 {

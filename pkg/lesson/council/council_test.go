@@ -33,7 +33,7 @@ func TestWitness(t *testing.T) {
 		pbft.SkipsCommit: "[R1: blue, red R2: blue, red R3: red]",
 		0:                "[R1: blue, red R2: blue, red R3: nothing]",
 	} {
-		s := Witness()
+		s := witness()
 		s.Config.Mutant = mutant
 		if got := fmt.Sprint(s.Lists(s.Run(200 * time.Millisecond))); got != want {
 			t.Errorf("%v: %s, want %s", mutant, got, want)
@@ -43,22 +43,10 @@ func TestWitness(t *testing.T) {
 
 // TestHandover: what only the crashed primary has executed comes first after it.
 func TestHandover(t *testing.T) {
-	s := Handover()
+	s := handover()
 	want := "[R0: red R1: red, blue R2: red, blue R3: red, blue]"
 	if got := fmt.Sprint(s.Lists(s.Run(200 * time.Millisecond))); got != want {
 		t.Errorf("%s, want %s", got, want)
-	}
-}
-
-func TestLabels(t *testing.T) {
-	red := pbft.PrePrepare{Requests: []any{"red"}}
-	for want, message := range map[string]any{
-		"red": Done{1, "red"}, "PP red": red, "PP –": pbft.PrePrepare{}, "P": pbft.Prepare{}, "C": pbft.Commit{},
-		"VC 2": pbft.ViewChange{View: 2}, "NV 1 red –": pbft.NewView{View: 1, PrePrepares: []pbft.PrePrepare{red, {}}},
-	} {
-		if got := Label(message); got != want {
-			t.Errorf("%q, want %q", got, want)
-		}
 	}
 }
 
@@ -69,5 +57,33 @@ func TestSixReplicas(t *testing.T) {
 	w := s.Run(90 * time.Millisecond)
 	if lists := s.Lists(w); fmt.Sprint(lists) != "[R2: red, blue R3: red, blue R4: blue R5: blue]" || len(s.Evidence(w)) != 2 {
 		t.Errorf("%v, %v", lists, s.Evidence(w))
+	}
+}
+
+const ms = time.Millisecond
+
+// witness is a scene in which R3 alone sees a quorum prepare red, and is then cut
+// off. R0, the primary, is a liar and conceals red when R1 takes over, to which
+// clients have meanwhile sent blue.
+func witness() Scene {
+	return Scene{
+		Asks:  []Ask{{What: "red"}, {At: 30 * ms, What: "blue"}},
+		Liars: map[sim.ID]pbft.Attack{0: pbft.Conceals},
+		Faults: []sim.Fault{
+			sim.Partition(15*ms, sim.Group{1}, sim.Group{2}), sim.OneWay(15*ms, sim.Group{3}, sim.Group{1, 2}),
+			sim.Heal(25 * ms), sim.Partition(25*ms, sim.Group{3}, sim.Group{0, 1, 2}),
+		},
+	}
+}
+
+// handover is a scene in which R0, the primary, is the only one to execute red,
+// and crashes. Then clients ask for blue.
+func handover() Scene {
+	return Scene{
+		Asks: []Ask{{What: "red"}, {At: 36 * ms, What: "blue"}},
+		Faults: []sim.Fault{
+			sim.Partition(25*ms, sim.Group{1}, sim.Group{2, 3}), sim.Partition(25*ms, sim.Group{2}, sim.Group{3}),
+			sim.Crash(35*ms, 0), sim.Heal(35 * ms),
+		},
 	}
 }

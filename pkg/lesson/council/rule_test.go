@@ -11,7 +11,7 @@ import (
 // A quorum of commits gives the same run as the built-in rule, and fewer let R3
 // execute a request that the others replace.
 func TestTheExecuteRuleDrivesTheRun(t *testing.T) {
-	s := Witness()
+	s := witness()
 	s.Faults[3] = sim.Partition(35*ms, sim.Group{3}, sim.Group{0, 1, 2})
 	builtIn := s.Run(200 * ms)
 	for need, third := range []string{"red", "red", "red", "nothing"} {

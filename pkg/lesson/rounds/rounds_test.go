@@ -25,8 +25,8 @@ func TestScenes(t *testing.T) {
 		{"witness", Witness(), tendermint.Right, "V0: red; V1: nothing; V2: nothing", 1, 0},
 		{"its return", returned, tendermint.Right, "V0: red; V1: red; V2: red", 1, 1},
 		{"witness", Witness(), tendermint.ForgetsLock, "V0: red; V1: blue; V2: blue", 1, 1},
-		{"old news", OldNews(), tendermint.Right, "V0: nothing; V1: blue; V2: nothing", 1, 0},
-		{"old news", OldNews(), tendermint.UnlocksForOlder, "V0: red; V1: blue; V2: red", 1, 1},
+		{"old news", oldNews(), tendermint.Right, "V0: nothing; V1: blue; V2: nothing", 1, 0},
+		{"old news", oldNews(), tendermint.UnlocksForOlder, "V0: red; V1: blue; V2: red", 1, 1},
 	} {
 		c.scene.Config.Mutant = c.mutant
 		w := c.scene.Run(280 * ms)
@@ -68,5 +68,26 @@ func TestLabels(t *testing.T) {
 		if got := s.Label(message); got != want {
 			t.Errorf("%q, want %q", got, want)
 		}
+	}
+}
+
+// oldNews is a scene in which V2 alone sees a quorum for red in round 0, and
+// nobody hears it. In round 1 the others find a quorum for blue; V1 decides it,
+// with the help of the liar, and crashes. In round 2 V2 proposes red, with the
+// prevotes of round 0, and the liar helps.
+func oldNews() Scene {
+	others, left := sim.Group{0, 1}, sim.Group{0, 2}
+	return Scene{
+		Asks: []Ask{{What: "red", Of: left}, {At: ms, What: "blue"}, {At: 50 * ms, What: "red", Of: sim.Group{1}}},
+		Lies: []Lie{
+			{At: 10 * ms, Say: "prevote", What: "red", To: sim.Group{2}}, {At: 10 * ms, Say: "prevote", To: others},
+			{At: 60 * ms, Say: "precommit", To: others},
+			{At: 121 * ms, Say: "prevote", Round: 1, What: "blue", To: others}, {At: 131 * ms, Say: "precommit", Round: 1, What: "blue", To: sim.Group{1}},
+			{At: 235 * ms, Say: "prevote", Round: 2, What: "red", To: left}, {At: 245 * ms, Say: "precommit", Round: 2, What: "red", To: left},
+		},
+		Faults: []sim.Fault{
+			sim.OneWay(0, sim.Group{2}, others), sim.Heal(142 * ms), sim.Crash(142*ms, 1),
+			sim.OneWay(178*ms, sim.Group{0}, sim.Group{2}), sim.Heal(205 * ms),
+		},
 	}
 }

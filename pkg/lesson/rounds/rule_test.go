@@ -9,7 +9,7 @@ import (
 // each weaker rule forks the chain.
 func TestThePrevoteRuleDrivesTheRun(t *testing.T) {
 	keeps := func(lock, proposal Block) bool { return lock.Name == "" || lock.Name == proposal.Name }
-	for name, s := range map[string]Scene{"witness": Witness(), "old news": OldNews(), "alibi": Alibi()} {
+	for name, s := range map[string]Scene{"witness": Witness(), "old news": oldNews(), "alibi": Alibi()} {
 		builtIn := s.Run(400 * ms).Checksum()
 		s.MayPrevote = func(lock, proposal Block) bool { return keeps(lock, proposal) || proposal.Round > lock.Round }
 		if s.Run(400*ms).Checksum() != builtIn {
@@ -24,7 +24,7 @@ func TestThePrevoteRuleDrivesTheRun(t *testing.T) {
 	}{
 		{"no lock", Witness(), func(_, _ Block) bool { return true }, "V0: red; V1: blue; V2: blue"},
 		{"a permanent lock", Witness(), keeps, "V0: red; V1: nothing; V2: nothing"},
-		{"any quorum unlocks", OldNews(), func(lock, p Block) bool { return keeps(lock, p) || p.Round >= 0 }, "V0: red; V1: blue; V2: red"},
+		{"any quorum unlocks", oldNews(), func(lock, p Block) bool { return keeps(lock, p) || p.Round >= 0 }, "V0: red; V1: blue; V2: red"},
 	} {
 		c.scene.MayPrevote = c.rule
 		if got := strings.Join(c.scene.Lists(c.scene.Run(280*ms)), "; "); got != c.want {

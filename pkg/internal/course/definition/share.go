@@ -97,7 +97,7 @@ func isGradable(units []*program.Unit, imports []program.Import) bool {
 		return false
 	}
 	file, err := parser.ParseFile(token.NewFileSet(), "", code, 0)
-	if _, refusal := program.Inspect(code, ""); err != nil || refusal != "" {
+	if refusal := program.Inspect(code, ""); err != nil || refusal != "" {
 		return false
 	}
 	imported := map[string]bool{}

@@ -38,27 +38,7 @@ type Version struct {
 	Program     string
 	like        string // the version whose program the edits change
 
-	Fails []string // Deprecated: validate observes what fails.
-	Also  []Also   // Deprecated: a version has one hint.
 }
-
-// Also is of a version's second hint.
-//
-// Deprecated: a version has one hint.
-type Also struct {
-	Hint string
-	In   []string
-}
-
-// MustFail returns Fails.
-//
-// Deprecated: validate observes what fails.
-func (v Version) MustFail([]string) ([]string, error) { return v.Fails, nil }
-
-// Hinted says whether a hint contains that of the version.
-//
-// Deprecated: compare the hints.
-func (v Version) Hinted(_, hint string) bool { return strings.Contains(hint, v.Hint) }
 
 // Edit replaces a text of the solution.
 type Edit struct{ Old, New string }

@@ -103,7 +103,7 @@ func TestOurChecksAndTheirImportsArePinned(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	harmless := regexp.MustCompile(`^pkg/(course|chart|export|nb|lab/(notebook|carry)|internal/(viewer|source|system|catalog|` +
+	harmless := regexp.MustCompile(`^pkg/(course|chart|export|nb|lab/(notebook|carry)|internal/(viewer|source|system|` +
 		`text/(show|spelling|terminal|wording)|library/(claim|stats)|network/verbs|grading/similar|` +
 		`course/(added|handout|release|update|version)))\b`)
 	for name := range strings.FieldsSeq(string(out)) {

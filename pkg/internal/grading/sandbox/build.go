@@ -84,28 +84,28 @@ func (w *Workshop) warm() string { return filepath.Join(w.dir, "cache") }
 // Build compiles a submission to WebAssembly. A *Refused error is the
 // submission's fault; any other is ours.
 func (w *Workshop) Build(ctx context.Context, s Source) ([]byte, error) {
-	p, err := s.inspect()
+	types, err := s.inspect()
 	if err != nil {
 		return nil, err
 	}
 	if s.Debug && len(s.Roles) > 0 {
-		if wasm, err := w.build(ctx, s, p, instrument.Program(s.Code)); err == nil || ctx.Err() != nil {
+		if wasm, err := w.build(ctx, s, types, instrument.Program(s.Code)); err == nil || ctx.Err() != nil {
 			return wasm, err
 		}
 	}
-	return w.build(ctx, s, p, s.Code) // only the code without probes may be refused
+	return w.build(ctx, s, types, s.Code) // only the code without probes may be refused
 }
 
-func (w *Workshop) build(ctx context.Context, s Source, p parsed, code []byte) ([]byte, error) {
+func (w *Workshop) build(ctx context.Context, s Source, types []string, code []byte) ([]byte, error) {
 	dir, err := os.MkdirTemp(w.dir, "build-")
 	if err != nil {
 		return nil, fmt.Errorf("grading needs to write below %s: %w", w.dir, err)
 	}
 	defer os.RemoveAll(dir)
-	overlay, err := w.overlayFor(dir, s, p)
+	overlay, err := w.overlayFor(dir, s)
 	err = firstError(err,
 		os.WriteFile(filepath.Join(dir, "submission.go"), withGuestLesson(code), 0o644),
-		os.WriteFile(filepath.Join(dir, "shim.go"), s.shim(p.types), 0o644),
+		os.WriteFile(filepath.Join(dir, "shim.go"), s.shim(types), 0o644),
 	)
 	if err != nil {
 		return nil, fmt.Errorf("the submission could not be laid out for its build: %w", err)

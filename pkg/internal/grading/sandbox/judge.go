@@ -24,9 +24,6 @@ import (
 const (
 	EventTime = 2 * time.Second
 	totalTime = 25 * time.Second
-
-	// Deprecated: a whole submission has had 25 s since.
-	TotalTime = 180 * time.Second
 )
 
 // Job is a submission to judge.

@@ -55,14 +55,11 @@ func (w *Workshop) overlay(dir string, packages ...string) (flag string, err err
 }
 
 // overlayFor is overlay for the build of one submission.
-func (w *Workshop) overlayFor(dir string, s Source, p parsed) (flag string, err error) {
+func (w *Workshop) overlayFor(dir string, s Source) (flag string, err error) {
 	if s.Own.Dir != "" { // a build constraint leaves out its checks
 		replace := w.lessonOverlay()
 		maps.Copy(replace, s.Own.Overlay(w.root, s.Package))
 		return writeOverlay(dir, replace)
-	}
-	if p.simulates {
-		return w.overlay(dir)
 	}
 	return w.overlay(dir, s.Package)
 }

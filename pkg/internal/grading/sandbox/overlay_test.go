@@ -16,16 +16,14 @@ func TestGuestsHaveNoJudge(t *testing.T) {
 	if err := w.Warm(t.Context(), path); err != nil {
 		t.Fatal(err)
 	}
-	for use, simulates := range map[string]bool{"_ = raftrecovery.Applied{}": false, `raftrecovery.Run("", 1, nil)`: true} {
-		code := edited(t, []string{imports, imports + `"` + path + "\"\n", start, use + "\n" + start})
-		wasm, err := w.Build(t.Context(), Source{Code: []byte(code), Roles: tally.Roles, Package: path})
-		if err != nil {
-			t.Fatal(err)
-		}
-		for text, want := range map[string]bool{"sim.(*World).": simulates, "10a-raft-election": simulates, "raftelection.RequestVote": true} {
-			if got := bytes.Contains(wasm, []byte(text)); got != want {
-				t.Errorf("with %s, %q is in the program: %v", use, text, got)
-			}
+	code := edited(t, []string{imports, imports + `"` + path + "\"\n", start, "_ = raftrecovery.Applied{}\n" + start})
+	wasm, err := w.Build(t.Context(), Source{Code: []byte(code), Roles: tally.Roles, Package: path})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for text, want := range map[string]bool{"sim.(*World).": false, "10a-raft-election": false, "raftelection.RequestVote": true} {
+		if got := bytes.Contains(wasm, []byte(text)); got != want {
+			t.Errorf("%q is in the program: %v", text, got)
 		}
 	}
 }

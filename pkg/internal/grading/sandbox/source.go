@@ -48,23 +48,17 @@ func refuse(format string, args ...any) error {
 	return &Refused{Message: fmt.Sprintf(format, args...)}
 }
 
-// parsed is a source that was found fit to be compiled.
-type parsed struct {
-	types     []string // declared at top level, without type parameters
-	simulates bool     // it calls the exercise's Run, and so needs the whole package
-}
-
-// inspect refuses what must not reach the compiler.
-func (s Source) inspect() (parsed, error) {
-	simulates, refusal := program.Inspect(s.Code, s.Package)
-	if refusal != "" {
-		return parsed{}, &Refused{Message: refusal}
+// inspect refuses what must not reach the compiler. It returns the types that the source
+// declares at top level, without type parameters.
+func (s Source) inspect() (types []string, err error) {
+	if refusal := program.Inspect(s.Code, s.Package); refusal != "" {
+		return nil, &Refused{Message: refusal}
 	}
 	file, err := parser.ParseFile(token.NewFileSet(), "submission.go", s.Code, parser.SkipObjectResolution)
 	if err != nil {
-		return parsed{}, refuse("The code does not parse: %s.", tidy(err.Error()))
+		return nil, refuse("The code does not parse: %s.", tidy(err.Error()))
 	}
-	return parsed{types: typesOf(file), simulates: simulates}, nil
+	return typesOf(file), nil
 }
 
 // Imports are the standard packages that graded code may import. None of them
@@ -72,14 +66,6 @@ func (s Source) inspect() (parsed, error) {
 var Imports = program.GradedImports()
 
 const simPackage = "github.com/faultline-go/faultline/pkg/sim"
-
-// Allowed says whether a submission to an exercise may import the package.
-//
-// Deprecated: [Workshop.Build] refuses an import that is not allowed, and says which one.
-func (s Source) Allowed(path string) bool {
-	_, refusal := program.Inspect(fmt.Appendf(nil, "package main\nimport _ %q", path), s.Package)
-	return refusal == ""
-}
 
 func typesOf(file *ast.File) []string {
 	var names []string

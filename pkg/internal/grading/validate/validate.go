@@ -40,8 +40,6 @@ type Options struct {
 	Write bool
 	// Done is called after each version. Nil: nobody is told.
 	Done func(done, total int)
-
-	Quick, Native bool // Deprecated: see Full.
 }
 
 // Finding is what came of one version.

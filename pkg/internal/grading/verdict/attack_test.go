@@ -15,10 +15,10 @@ import (
 )
 
 // stub is what a student is given, with nothing done.
-const stub = `type Client struct{ exactlyonce.Idle }
+const stub = `type Client struct{ lesson.Idle }
 func (c *Client) Start(env sim.Env) { panic("not implemented") }
 func (c *Client) Receive(env sim.Env, from sim.ID, message any) { panic("not implemented") }
-type Server struct{ exactlyonce.Idle }
+type Server struct{ lesson.Idle }
 func (s *Server) Receive(env sim.Env, from sim.ID, message any) { panic("not implemented") }`
 
 // in puts code at the beginning of the stub's Client.Start.
@@ -119,7 +119,7 @@ func TestFiles(t *testing.T) {
 	}
 	says := []string{"it cannot be opened: zip", "a-malformed", "b-list", "c-none", "does not say which exercise it is: begin the file's name",
 		"names an exercise that is not known", "f-deep", "larger than 100 MB: clear its outputs", "symbolic link", "not a plain file"}
-	list, err := Collect(t.Context(), []string{dir, "/dev/null"})
+	list, err := (Class{}).Collect(t.Context(), []string{dir, "/dev/null"})
 	if err != nil || len(list) != len(says)+1 {
 		t.Fatalf("%d submissions, %v", len(list), err)
 	}

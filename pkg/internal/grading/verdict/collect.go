@@ -41,15 +41,6 @@ type Class struct {
 	Late roster.Late
 }
 
-// Collect finds the notebooks at the paths and, where a path is a folder or a
-// zip, everywhere in it. What is hidden is left out. That a path does not exist
-// or has no notebook is an error.
-//
-// Deprecated: Use [Class.Collect], which does the same for the zero Class.
-func Collect(ctx context.Context, paths []string) ([]Submission, error) {
-	return Class{}.Collect(ctx, paths)
-}
-
 // Collect finds the notebooks in files, folders and zip archives, and skips hidden ones. A student
 // who handed in something else in place of a notebook has a submission with a Problem.
 func (c Class) Collect(ctx context.Context, paths []string) ([]Submission, error) {

@@ -119,7 +119,7 @@ lea | lea/only docx.zip/a.docx | no notebook was handed in, only a.docx
 		}
 	}
 	for _, path := range []string{filepath.Join(dir, "none.ipynb"), t.TempDir(), filepath.Join(dir, "emil")} {
-		if _, err := Collect(t.Context(), []string{path}); err == nil || !strings.Contains(err.Error(), "no ") {
+		if _, err := (Class{}).Collect(t.Context(), []string{path}); err == nil || !strings.Contains(err.Error(), "no ") {
 			t.Errorf("%s: %v", path, err)
 		}
 	}

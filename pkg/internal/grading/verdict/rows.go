@@ -14,36 +14,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
 )
 
-// Complete adds what a class knows beyond its notebooks: how late they were, and
-// who on the list has handed in nothing.
-//
-// Deprecated: it knows nothing of teams, closing times or unknown grades. Run the grade
-// command with --json instead.
-func (c Class) Complete(reports []Report) []Report {
-	exercises := c.exercises(reports)
-	has := map[[2]string]bool{}
-	for i := range reports {
-		r := &reports[i]
-		if r.Exercise == "" && len(exercises) == 1 {
-			r.Exercise, r.MaxScore = exercises[0].Name, exercises[0].Max()
-		}
-		c.charge(r)
-		has[[2]string{r.Student, r.Exercise}] = true
-	}
-	if c.List == nil {
-		return reports
-	}
-	for _, who := range c.List.Students {
-		for _, e := range exercises {
-			if !has[[2]string{who.ID, e.Name}] {
-				reports = append(reports, Report{Exercise: e.Name, MaxScore: e.Max(), Student: who.ID, From: Submission{Student: who.ID, Who: who},
-					Due: c.due(e.Name, who), Error: "nothing was handed in"})
-			}
-		}
-	}
-	return reports
-}
-
 // exercises are those that somebody handed in, in the course's order.
 func (c Class) exercises(reports []Report) []*exercise.Exercise {
 	return slices.DeleteFunc(slices.Clone(c.Exercises), func(e *exercise.Exercise) bool {

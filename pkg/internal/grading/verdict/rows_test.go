@@ -31,17 +31,19 @@ func written(t *testing.T, err error, b *bytes.Buffer) []string {
 
 func TestCSV(t *testing.T) {
 	due := time.Date(2026, 11, 3, 12, 0, 0, 0, time.Local)
-	c := Class{Exercises: known, Late: roster.Late{Percent: 10, Deadlines: map[string]time.Time{known[0].Name: due}}}
 	checks := []Check{{Name: "perfect", Points: 100}}
 	e := known[0].Name
-	reports := c.Complete([]Report{
-		{Submission: "class/ann/a.ipynb", Student: "ann", Exercise: e, Score: 75, MaxScore: 100, HandedIn: due.Add(25 * time.Hour), Clock: "git"},
+	reports := []Report{
+		{Submission: "class/ann/a.ipynb", Student: "ann", Exercise: e, Score: 75, Penalty: 20, MaxScore: 100, HandedIn: due.Add(25 * time.Hour), Clock: "git"},
 		{Submission: "class/ann/b.ipynb", Student: "ann", Exercise: e, Score: 100, MaxScore: 100, HandedIn: due, Clock: "git"},
 		{Submission: "class/=bob.ipynb", Student: "=bob", Exercise: e, MaxScore: 100, Checks: checks, Error: "The code does not compile."},
-		{Submission: "class/cem.docx", Student: "cem", Error: "class/cem.docx: not a notebook"},
+		{Submission: "class/cem.docx", Student: "cem", Exercise: e, MaxScore: 100, Error: "class/cem.docx: not a notebook"},
 		{Submission: "class/dora.ipynb", Student: "dora", Exercise: e, MaxScore: 100, Checks: checks, Broken: true, Error: "Grading itself failed."},
-		{Submission: "class/eve.ipynb", Student: "eve", Exercise: e, Score: 15, MaxScore: 100, HandedIn: due.Add(25 * time.Hour)},
-	})
+		{Submission: "class/eve.ipynb", Student: "eve", Exercise: e, Score: 15, Penalty: 20, MaxScore: 100, HandedIn: due.Add(25 * time.Hour)},
+	}
+	for i := range reports {
+		reports[i].Due = due
+	}
 	var b bytes.Buffer
 	err := WriteCSV(&b, reports)
 	for i, want := range []string{
@@ -66,13 +68,14 @@ func TestEverybodyHasARow(t *testing.T) {
 		t.Fatal(err)
 	}
 	when := time.Date(2026, 11, 3, 12, 0, 0, 0, time.Local)
-	list.Students[0].HandedIn = when
 	c := Class{Exercises: known, List: list}
 	who, _ := list.Find("anna")
-	reports := c.Complete([]Report{
-		{Submission: "anna.ipynb", Student: who.ID, From: Submission{Who: who}, Exercise: known[0].Name, Score: 75, MaxScore: 100},
+	reports := []Report{
+		{Submission: "anna.ipynb", Student: who.ID, From: Submission{Who: who}, Exercise: known[0].Name, Score: 75, MaxScore: 100,
+			HandedIn: when, Clock: "class list"},
 		{Submission: "cem.ipynb", Student: "cem", Exercise: known[0].Name, Score: 100, MaxScore: 100},
-	})
+		{Student: "8", From: Submission{Student: "8", Who: list.Students[1]}, Exercise: known[0].Name, MaxScore: 100, Error: "nothing was handed in"},
+	}
 	var b bytes.Buffer
 	lines := written(t, WriteCSV(&b, reports), &b)
 	if want := known[0].Name + "||2026-11-03 12:00:00|7|Müller|Anna|anna@example.org|75|0|75|100|anna.ipynb||class list"; lines[1] != want {

@@ -45,8 +45,6 @@ type Request struct {
 	Given []program.Run `json:"given"`
 	// Notebook has the cells as they stand; see program.NotebookOf.
 	Notebook any `json:"faultlineNotebook"`
-	// Deprecated: Order is ignored. Notebook gives the order of the cells.
-	Order []string `json:"faultlineOrder"`
 	// Verdict says that the request comes from the button Verdict. What the program
 	// prints is then discarded, so that the streams hold only notes for the student.
 	Verdict bool `json:"faultlineVerdict"`

@@ -33,11 +33,6 @@ type Tip struct {
 	Line bool
 	// Field says that the shape is a box for the text control whose label is Text.
 	Field bool
-	// Part says that the shape bounds one of several parts of the picture, which a
-	// page can show one after the other.
-	//
-	// Deprecated: pages no longer play the parts of a picture.
-	Part bool
 	// From and To are the moments that the shape stands for: a message was sent
 	// and received, or an event happened, which has only From. With them a page
 	// shows what caused what.

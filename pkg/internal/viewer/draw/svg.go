@@ -111,9 +111,6 @@ func (s *SVG) Tip(t Tip) {
 	if t.Line {
 		look = ` fill="none" stroke="#000" stroke-width="6"`
 	}
-	if t.Part {
-		look = " data-part=\"\""
-	}
 	if t.Field {
 		look = ` data-field=""`
 	}

@@ -18,15 +18,6 @@ type Document struct {
 	// Below is shown under the picture, such as a table. It may have more
 	// pictures: see Picture.
 	Below template.HTML
-
-	// Chart is ignored.
-	//
-	// Deprecated: SVG has all that a page needs.
-	Chart string
-	// Library is ignored.
-	//
-	// Deprecated: no picture needs a library.
-	Library string
 }
 
 //go:embed picture.js
