@@ -135,6 +135,7 @@ func (b *Book) runLast(r Run) Outcome {
 		s.bind(b.Packages)
 		s.check(b.Packages, s.checked())
 	}
+	skipped := s.skipDemonstration(b.Packages)
 	s.fit(b.Packages)
 	current := s.current()
 	if problems := s.problems(current); len(problems) > 0 {
@@ -148,7 +149,7 @@ func (b *Book) runLast(r Run) Outcome {
 	}
 	b.note(s.units)
 	out := Outcome{Warnings: s.lint(current)}
-	out.Notes = slices.Concat(b.setAside(s), s.passedOver(), s.inheritance(), b.warn(s, current), out.Warnings)
+	out.Notes = slices.Concat(skipped, b.setAside(s), s.passedOver(), s.inheritance(), b.warn(s, current), out.Warnings)
 	if current.Main == nil && !r.Test && !slices.ContainsFunc(current.Units, (*Unit).initialises) {
 		return out
 	}

@@ -65,9 +65,9 @@ type binder struct {
 	graph   *graph
 }
 
-// bind gives each unit the imports that it needs.
+// bind gives each unit the imports that it needs, and replaces its former names (former.go).
 func bind(units []*Unit, imports []Import, l library) {
-	b := &binder{library: l, units: units, imports: imports, scope: resolve(units), taken: map[*Cell]map[string][]string{}}
+	b := &binder{library: l.withFormerNames(), units: units, imports: imports, scope: resolve(units), taken: map[*Cell]map[string][]string{}}
 	for _, u := range units {
 		if b.taken[u.Cell] == nil {
 			b.taken[u.Cell] = map[string][]string{}
@@ -92,6 +92,7 @@ func bind(units []*Unit, imports []Import, l library) {
 				delete(u.uses, m.name)
 			}
 		}
+		b.useSuccessors(u, chosen[u.Cell])
 	}
 }
 

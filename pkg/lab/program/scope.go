@@ -14,10 +14,11 @@ import (
 // mention is an identifier that its declaration does not declare itself. It means a
 // declaration of the notebook, an import, or a predeclared name.
 type mention struct {
-	name   string
-	at     int    // offset in the unit's text
-	member string // the name that follows it after a dot, if any
-	public bool   // it is outside all function bodies, so other declarations see its type
+	name     string
+	at       int    // offset in the unit's text
+	member   string // the name that follows it after a dot, if any
+	memberAt int    // offset of the member
+	public   bool   // it is outside all function bodies, so other declarations see its type
 }
 
 // scope holds the notebook's declarations by name.
@@ -95,7 +96,7 @@ func (s scope) scan(u *Unit) {
 func mentionOf(id *ast.Ident, stack []ast.Node, at int) mention {
 	m := mention{name: id.Name, at: at, public: true}
 	if selector, ok := stack[len(stack)-1].(*ast.SelectorExpr); ok {
-		m.member = selector.Sel.Name
+		m.member, m.memberAt = selector.Sel.Name, at+int(selector.Sel.Pos()-id.Pos())
 	}
 	for _, outer := range stack {
 		if _, ok := outer.(*ast.BlockStmt); ok {

@@ -1,6 +1,7 @@
 package program
 
 import (
+	"cmp"
 	"fmt"
 	"go/ast"
 	"go/parser"
@@ -127,6 +128,7 @@ func (s *state) complain(e types.Error) {
 
 func (s *state) report(at token.Pos, message string) {
 	u, offset := s.typed.locate(at)
+	message = cmp.Or(u.removedAt(offset), message)
 	line, column := u.at(u.text[:min(offset, len(u.text))])
 	if p := u.Cell.problem(line, column, message); !slices.Contains(s.found[u], p) { // go/types reports some errors twice
 		s.found[u], s.positions[p] = append(s.found[u], p), at

@@ -43,8 +43,14 @@ type Unit struct {
 	members         map[string]bool // the names of the fields and methods that it selects or lists
 	assigns, passes []string        // the top-level names that it assigns to, and that it passes to calls
 
-	packages map[string]Import // by the names that stand for them; bind sets it
+	// bind sets these.
+	packages   map[string]Import // by the names that stand for them
+	lessonName string            // stands for package lesson where a former name was replaced
+	shifts     []shift           // of those replacements
 }
+
+// shift says that a piece of a unit's text, which ends at an offset, is so much longer than in the cell.
+type shift struct{ end, growth int }
 
 // rename is a piece of a unit's text that is replaced when the unit loses a name.
 type rename struct {
@@ -119,10 +125,17 @@ func (c *Cell) function(d *ast.FuncDecl) *Unit {
 // at is the place in the cell, both from 1, that is reached after so much of
 // the unit's text.
 func (u *Unit) at(text string) (line, column int) {
-	if last := strings.LastIndexByte(text, '\n'); last >= 0 {
-		return u.Line + strings.Count(text, "\n"), len(text) - last
+	last := strings.LastIndexByte(text, '\n')
+	column = len(text) - last
+	if last < 0 {
+		column += u.column
 	}
-	return u.Line, u.column + len(text) + 1
+	for _, s := range u.shifts {
+		if last < s.end && s.end <= len(text) {
+			column -= s.growth
+		}
+	}
+	return u.Line + strings.Count(text, "\n"), column
 }
 
 func receiverOf(d *ast.FuncDecl) string {
