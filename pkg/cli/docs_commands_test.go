@@ -74,7 +74,8 @@ func commandSection(cmd *cobra.Command) string {
 // command has given, it refers to that command. The map holds the link for each such row.
 func flagSection(cmd *cobra.Command, link string, explained map[string]string) (text string) {
 	shared := map[string][]string{}
-	for _, flag := range regexp.MustCompile(`(?m)^ +(-\S.*?)  +(.*)$`).FindAllStringSubmatch(cmd.Flags().FlagUsages(), -1) {
+	usages := strings.ReplaceAll(cmd.Flags().FlagUsages(), "[=true|false]", "") // its bar would split a table's cell
+	for _, flag := range regexp.MustCompile(`(?m)^ +(-\S.*?)  +(.*)$`).FindAllStringSubmatch(usages, -1) {
 		row := fmt.Sprintf("| `%s` | %s |\n", flag[1], strings.ReplaceAll(flag[2], "|", `\|`))
 		if earlier := explained[row]; earlier != "" && len(strings.Fields(flag[2])) > 4 {
 			shared[earlier] = append(shared[earlier], "`"+strings.Fields(flag[1])[0]+"`")
