@@ -60,8 +60,7 @@ func (r Repertoire) Checks() []exercise.Check {
 	for i, s := range r.Scenarios {
 		list[i] = exercise.Check{Name: s.Name, Points: s.Points, Expect: s.Expect, Runs: r.Runs,
 			Run: func(sub exercise.Submission, seed uint64, _ bool) exercise.Outcome {
-				_, outcome := r.perform(i, seed, sub.Nodes)
-				return outcome
+				return r.perform(i, seed, sub.Nodes)
 			}}
 	}
 	return list
@@ -69,16 +68,16 @@ func (r Repertoire) Checks() []exercise.Check {
 
 // perform plays scenario i. The run is always recorded: plays read what the
 // processes send.
-func (r Repertoire) perform(i int, seed uint64, nodes exercise.Nodes) (*Stage, exercise.Outcome) {
+func (r Repertoire) perform(i int, seed uint64, nodes exercise.Nodes) exercise.Outcome {
 	s := &Stage{Config: r.Config, Rand: sim.NewRand(seed<<8 | uint64(i)), Nodes: exercise.Nodes{}}
 	maps.Copy(s.Nodes, nodes)
 	s.Config.Seed, s.Config.Record = seed, sim.Everything
 	p := r.Scenarios[i].Play(s)
 	if broken := s.Trial.Broken(); broken != nil {
-		return s, *broken
+		return *broken
 	}
 	if p == nil {
-		return s, exercise.Outcome{Passed: true}
+		return exercise.Outcome{Passed: true}
 	}
-	return s, exercise.Outcome{Message: p.Message, Symptom: p.Kind, At: p.At, Cause: p.Cause, Trace: exercise.Before(s.Trace(), p.At)}
+	return exercise.Outcome{Message: p.Message, Symptom: p.Kind, At: p.At, Cause: p.Cause, Trace: exercise.Before(s.Trace(), p.At)}
 }

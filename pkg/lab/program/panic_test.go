@@ -66,7 +66,6 @@ var worldRunners = []string{
 	`experiment.Must(trial.Recorded(service, 1))`,
 	`say(trial.Replay(service, trial.Storm.Config(1, 3, 3)))`,
 	`say(trial.Search(ctx, options, service))`,
-	`say(trial.SearchAll(ctx, service, time.Minute))`,
 	`say(trial.Moment(service, 1, "agreement"))`,
 	`service.Once = &trial.Once{Config: byConfig, Proposed: []any{1, 2, 3}, Length: time.Second}; say(trial.Run(service, 1))`,
 	`say(explore.Seeds(ctx, options, func(uint64) error { return world().Run(time.Second).Err }))`,

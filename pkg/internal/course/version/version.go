@@ -37,7 +37,6 @@ type Version struct {
 	Edits       []Edit
 	Program     string
 	like        string // the version whose program the edits change
-
 }
 
 // Edit replaces a text of the solution.
