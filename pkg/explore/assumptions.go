@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/library/restrict"
 	"github.com/faultline-go/faultline/pkg/internal/text/wording"
 )
 
@@ -42,32 +41,15 @@ func (s *breadth) bounds() string {
 	return text
 }
 
-// Package trial merges the assumptions of several searches.
-func init() {
-	restrict.Assumptions = func(v Verdict) []string { return v.ofNodes }
-}
-
-// assumptionsOfNodes returns all assumptions, apart from those about the fields in Space.Ignore.
-func (s *breadth) assumptionsOfNodes() (list []string) {
-	if s.used&usesClock != 0 {
-		list = append(list, "assumes that clocks always read 0")
-	}
-	if s.used&usesRand != 0 {
-		list = append(list, "assumes that Env.Rand only sets the lengths of timers")
-	}
-	own := slices.DeleteFunc(slices.Clone(s.ignored), func(field string) bool { return slices.Contains(s.space.Ignore, field) })
-	return append(list, s.assumptions(own)...)
-}
-
-// assumptions returns each assumption that the bounds do not name, given the ignored fields.
-func (s *breadth) assumptions(ignored []string) (list []string) {
+// assumptions returns each assumption that the bounds do not name.
+func (s *breadth) assumptions() (list []string) {
 	add := func(applies bool, assumption string) {
 		if applies {
 			list = append(list, "assumes that "+assumption)
 		}
 	}
 	add(true, "nodes depend only on the contents of their fields, not on package variables, addresses or map order")
-	add(len(ignored) > 0, "neither nodes nor properties depend on changes in "+strings.Join(slices.Sorted(slices.Values(ignored)), ", "))
+	add(len(s.ignored) > 0, "neither nodes nor properties depend on changes in "+strings.Join(slices.Sorted(slices.Values(s.ignored)), ", "))
 	add(s.saw(sawOutputs), [...]string{
 		noOrder:        "the properties ignore the times of outputs, and their order across processes",
 		operationOrder: "the properties use the times and order of outputs only to tell which operations overlap",

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/explore"
-	"github.com/faultline-go/faultline/pkg/internal/library/restrict"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -98,17 +97,17 @@ func TestRulesLimitCrashes(t *testing.T) {
 		return &does{start: func(_ *does, env sim.Env) { env.Output(1); env.Output(2) }}
 	}
 	for _, c := range []struct {
-		rules restrict.Rules
+		rules explore.Rules
 		down  sim.Group
 		want  explore.Outcome
 	}{
-		{restrict.Rules{}, sim.Group{0, 1, 2}, explore.Broken},
-		{restrict.Rules{ReliableClients: true}, sim.Group{2}, explore.Holds},
-		{restrict.Rules{ReliableClients: true}, sim.Group{0, 1}, explore.Broken},
-		{restrict.Rules{MostDown: 1}, sim.Group{0, 1}, explore.Holds},
-		{restrict.Rules{MostDown: 1}, sim.Group{1}, explore.Broken},
+		{explore.Rules{}, sim.Group{0, 1, 2}, explore.Broken},
+		{explore.Rules{ReliableClients: true}, sim.Group{2}, explore.Holds},
+		{explore.Rules{ReliableClients: true}, sim.Group{0, 1}, explore.Broken},
+		{explore.Rules{MostDown: 1}, sim.Group{0, 1}, explore.Holds},
+		{explore.Rules{MostDown: 1}, sim.Group{1}, explore.Broken},
 	} {
-		v, err := explore.States(restrict.With(t.Context(), c.rules), sim.Config{Nodes: 2, Clients: 1}, newNode, explore.Space{Crashes: 3, Restarts: 1,
+		v, err := explore.States(t.Context(), sim.Config{Nodes: 2, Clients: 1}, newNode, explore.Space{Crashes: 3, Restarts: 1, Rules: c.rules,
 			Holds: func(s explore.State) error {
 				if slices.ContainsFunc(c.down, s.Up) {
 					return nil

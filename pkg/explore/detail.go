@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 
-	"github.com/faultline-go/faultline/pkg/internal/library/restrict"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -68,7 +67,7 @@ type problem struct {
 	config  sim.Config
 	newNode func(sim.ID) sim.Node
 	space   Space
-	rules   restrict.Rules
+	rules   Rules
 	names   []string
 }
 

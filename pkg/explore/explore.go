@@ -34,6 +34,8 @@ type Options struct {
 	All bool
 	// Aim makes Search inject faults at promising moments. Seeds ignores it.
 	Aim bool
+	// Rules confine Search. Seeds ignores them.
+	Rules Rules
 	// Done, if not nil, is called periodically with the number of finished runs. Calls do not
 	// overlap.
 	Done func(done, total int)

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/library/restrict"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -95,7 +94,7 @@ type machine struct {
 	*inspector
 	detail
 	config  sim.Config
-	rules   restrict.Rules
+	rules   Rules
 	names   []string
 	newNode func(sim.ID) sim.Node
 	crash   bool // so that unsynced writes matter
@@ -105,7 +104,7 @@ type machine struct {
 	everyCut bool
 
 	closure string // a field of some state that holds one
-	*repetitions
+	repetitions
 
 	locals  []*local
 	localOf map[uint64]uint32
@@ -141,7 +140,7 @@ func newMachine(p problem, d detail) *machine {
 		inspector: &inspector{ignore: p.space.Ignore, names: map[string]uint64{}}, detail: d,
 		config: p.config, rules: p.rules, names: p.names, newNode: p.newNode,
 		crash: p.space.Crashes > 0 || p.space.Crashes == Any, fifo: p.config.Link.FIFO,
-		repetitions: newRepetitions(p.rules.Repeated), localOf: map[uint64]uint32{}, causeOf: map[uint64]uint32{}, stepOf: map[uint64]uint32{}, steps: make([]step, 1),
+		repetitions: repetitions{repeated: map[eventKind]bool{}}, localOf: map[uint64]uint32{}, causeOf: map[uint64]uint32{}, stepOf: map[uint64]uint32{}, steps: make([]step, 1),
 	}
 	m.everyCut = (m.fifo || d.messages || p.space.Owed != nil) && p.space.Losses != Any
 	m.start, m.queued = m.cause(cause{kind: start}), m.cause(cause{kind: queued})

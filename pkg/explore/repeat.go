@@ -35,17 +35,6 @@ type repetitions struct {
 	mapRepeats int
 }
 
-// newRepetitions returns the record that is kept in a place, or a new one if there is no place.
-func newRepetitions(place *any) *repetitions {
-	if place == nil {
-		place = new(any)
-	}
-	if *place == nil {
-		*place = &repetitions{repeated: map[eventKind]bool{}}
-	}
-	return (*place).(*repetitions)
-}
-
 // signature is a fingerprint of an outcome. It leaves out the order of the messages
 // as far as the search does.
 func (m *machine) signature(o outcome) uint64 {

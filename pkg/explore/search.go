@@ -9,7 +9,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/library/restrict"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -119,7 +118,7 @@ func Search(ctx context.Context, o Options, s System) (Findings, error) {
 		return Findings{}, err
 	}
 	f := Findings{Result: Result{aimed: o.Aim}, unused: s.unused(o)}
-	search := &searcher{System: s, aims: o.Aim, rules: restrict.Of(ctx), all: newCoverage()}
+	search := &searcher{System: s, aims: o.Aim, rules: o.Rules, all: newCoverage()}
 	first := max(o.First, 1)
 	if search.rules.Ahead != nil {
 		search.runAhead(first)
@@ -141,7 +140,7 @@ func Search(ctx context.Context, o Options, s System) (Findings, error) {
 type searcher struct {
 	System
 	aims  bool
-	rules restrict.Rules
+	rules Rules
 	all   coverage
 }
 
@@ -162,13 +161,13 @@ func (s *searcher) addRun(f *Findings, seed uint64) error {
 	return nil
 }
 
-// runAhead makes the runs of restrict.Rules.Ahead.
+// runAhead makes the runs of Rules.Ahead.
 func (s *searcher) runAhead(first uint64) {
 	for n := range s.rules.Ahead {
 		s.all = newCoverage()
 		if w, failure, err := s.run(n, first+uint64(n)); failure == nil && err == nil {
 			states, r := slices.Collect(maps.Keys(s.all.states)), s.all.reached
-			s.rules.PassedAhead(w, n, restrict.Reach{States: states, Answered: r.Answered, Faults: r.Faults})
+			s.rules.PassedAhead(w, n, Reach{States: states, Answered: r.Answered, Faults: r.Faults})
 		}
 	}
 }

@@ -10,7 +10,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/library/restrict"
 	"github.com/faultline-go/faultline/pkg/internal/text/wording"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -74,6 +73,9 @@ type Space struct {
 	// say, such as "main.Server.metrics". They are left out when states are compared,
 	// like fields with the tag `explore:"-"`, and the verdict lists them.
 	Ignore []string
+
+	// Rules exempt processes from crashes. Symmetric must not exchange processes that they treat differently.
+	Rules Rules
 }
 
 // Outcome is the result of an exhaustive search.
@@ -105,8 +107,8 @@ type Verdict struct {
 	// back a timer of 0 and a longer one does not need to, Schedule is the longer one.
 	Schedule sim.Config
 
-	bounds               string
-	assumptions, ofNodes []string
+	bounds      string
+	assumptions []string
 }
 
 // String summarises the verdict and its bounds in one sentence. If the properties hold, a
@@ -165,7 +167,7 @@ func (v Verdict) String() string {
 // States returns an error if the nodes cannot be searched. The verdict does not depend on
 // the number of cores. If ctx ends, the outcome is Stopped.
 func States(ctx context.Context, c sim.Config, newNode func(sim.ID) sim.Node, space Space) (v Verdict, err error) {
-	p := problem{config: c, newNode: newNode, space: space, rules: restrict.Of(ctx)}
+	p := problem{config: c, newNode: newNode, space: space, rules: space.Rules}
 	if err = p.validate(); err == nil {
 		v, err = p.solve(ctx)
 	}
@@ -226,7 +228,7 @@ func (s *breadth) search(ctx context.Context) (Verdict, error) {
 func (s *breadth) levels(ctx context.Context) (Verdict, error) {
 	for {
 		v := Verdict{States: s.states, Transitions: s.moves, Depth: s.depth, bounds: s.bounds()}
-		v.assumptions, v.ofNodes = s.assumptions(s.ignored), s.assumptionsOfNodes()
+		v.assumptions = s.assumptions()
 		missed := slices.DeleteFunc(slices.Clone(s.goals), func(name string) bool { return slices.Contains(s.reached, name) })
 		switch {
 		case s.needs(nil) != s.detail:

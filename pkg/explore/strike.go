@@ -3,7 +3,6 @@ package explore
 import (
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/library/restrict"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -20,7 +19,7 @@ const longEvery = 11
 // striker turns the strikes of one run into faults, within a System's limits.
 type striker struct {
 	rand                  *sim.Rand
-	rules                 restrict.Rules
+	rules                 Rules
 	calm                  time.Duration
 	most                  int           // servers down at once; zero: all
 	crashes, pauses, cuts int           // that are left
@@ -38,7 +37,7 @@ type target struct {
 	few, rest         sim.Group // the sides of that partition
 }
 
-func newStriker(s *System, c *sim.Config, seed uint64, rules restrict.Rules) *striker {
+func newStriker(s *System, c *sim.Config, seed uint64, rules Rules) *striker {
 	k := &striker{rules: rules, rand: sim.NewRand(hashPair(seed, 1)), calm: s.Calm, most: s.Most, link: c.Link,
 		crashes: s.Crashes, pauses: s.Pauses, cuts: s.Cuts, targets: make([]target, c.Nodes)}
 	if asynchronous(*c) && c.Link.Reorder > 0 {
@@ -51,7 +50,7 @@ func newStriker(s *System, c *sim.Config, seed uint64, rules restrict.Rules) *st
 }
 
 // omit leaves no faults of the omitted kinds.
-func (k *striker) omit(o restrict.Omission) {
+func (k *striker) omit(o Omission) {
 	if o.Crashes {
 		k.crashes = 0
 	}

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/library/restrict"
+	"github.com/faultline-go/faultline/pkg/explore"
 	"github.com/faultline-go/faultline/pkg/internal/system/copies"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -50,7 +50,7 @@ type helpers struct {
 	reports map[int]report
 }
 
-// skip is the search's restrict.Rules.Skip. It adds a skipped run to the coverage.
+// skip is the search's explore.Rules.Skip. It adds a skipped run to the coverage.
 func (h *helpers) skip(n int, known map[uint64]bool) bool {
 	if !h.started && n > 0 {
 		h.startCopies(h.wanted(n, h.runs))
@@ -102,7 +102,7 @@ func (s *Spec) runAhead(share share, send func(report string)) {
 			goesOn = yield(n)
 		}
 	}
-	rules.PassedAhead = func(w *sim.World, n int, reach restrict.Reach) {
+	rules.PassedAhead = func(w *sim.World, n int, reach explore.Reach) {
 		if n == 0 {
 			isSameSpec = w.Checksum() == share.Checksum
 			return

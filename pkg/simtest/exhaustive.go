@@ -10,7 +10,6 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
 	"github.com/faultline-go/faultline/pkg/explore"
-	"github.com/faultline-go/faultline/pkg/internal/library/restrict"
 	"github.com/faultline-go/faultline/pkg/internal/text/wording"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -26,8 +25,7 @@ func (s *Spec) searchAll(ctx context.Context) (Result, error) {
 	var err error
 	if s.Clients != nil {
 		service := s.service()
-		states := restrict.TrialStates.(func(context.Context, trial.Service, trial.Bounds, func(*explore.Space)) (explore.Verdict, error))
-		v, err = states(ctx, service, trial.Bounds{Clients: service.Clients, Operations: service.Operations}, adjust)
+		v, err = trial.States(ctx, service, trial.Bounds{Clients: service.Clients, Operations: service.Operations}, adjust)
 	} else {
 		var space explore.Space
 		adjust(&space)
@@ -88,6 +86,7 @@ var inOurTerms = strings.NewReplacer(
 // bound sets the limits of the search.
 func (s *Spec) bound(space *explore.Space) {
 	b, f := s.Exhaustive, s.Faults
+	space.Rules = s.rules()
 	space.Timers, space.States, space.Symmetric = b.Timers, cmp.Or(b.States, 2_000_000), b.Symmetric
 	space.Crashes, space.Restarts, space.Reduce = f.Crashes, f.Crashes, true
 	if f.Permanent {

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/library/restrict"
+	"github.com/faultline-go/faultline/pkg/explore"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -57,14 +57,14 @@ func (s *Spec) search(ctx context.Context) (Result, error) {
 		return Result{}, err
 	}
 	if s.Exhaustive != nil {
-		return s.searchAll(restrict.With(ctx, s.rules()))
+		return s.searchAll(ctx)
 	}
 	return s.searchRandom(ctx)
 }
 
-func (s *Spec) rules() restrict.Rules {
+func (s *Spec) rules() explore.Rules {
 	exempt := slices.Concat(s.Faults.Exempt, s.Faults.Byzantine)
-	return restrict.Rules{Exempt: exempt, Permanent: s.Faults.Permanent, MostDown: s.Faults.MaxDown}
+	return explore.Rules{Exempt: exempt, Permanent: s.Faults.Permanent, MostDown: s.Faults.MaxDown}
 }
 
 var errNotRepeated = errors.New("a run failed, but passed when it was repeated, so a node or a property is not deterministic: " +

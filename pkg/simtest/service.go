@@ -4,11 +4,9 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
-	"github.com/faultline-go/faultline/pkg/internal/library/restrict"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -31,7 +29,7 @@ func (s *Spec) service() trial.Service {
 			service.Faulty = append(service.Faulty, id)
 		}
 	}
-	restrict.TrialStretch.(func(*trial.Service, time.Duration, time.Duration))(&service, s.duration(), s.slow.length)
+	service = service.Stretched(s.duration(), s.slow.length)
 	if s.Eventually != nil {
 		service.Also = func(w *sim.World) []check.Verdict {
 			v := check.Verdict{Property: check.Termination, Outcome: check.Holds, Offending: -1}
@@ -106,7 +104,7 @@ func (s *Spec) nodes(c sim.Config) func(sim.ID) sim.Node {
 	if s.Clients == nil {
 		return s.newNode
 	}
-	return restrict.TrialNodes.(func(trial.Service, sim.Config) func(sim.ID) sim.Node)(s.service(), c)
+	return s.service().NodesOf(c)
 }
 
 // names returns the names of a schedule's processes. The verdicts of a trial number both

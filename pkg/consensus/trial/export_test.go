@@ -17,7 +17,7 @@ func WithoutRareVariants(t testing.TB) {
 // SearchWithin searches all runs within the bounds, as package simtest does. It takes the
 // numbers of timers, duplicates and crashes from faults.
 func SearchWithin(t testing.TB, s Service, b Bounds, faults explore.Space) (explore.Verdict, error) {
-	return states(t.Context(), s, b, func(space *explore.Space) {
+	return States(t.Context(), s, b, func(space *explore.Space) {
 		space.Timers, space.Duplicates = cmp.Or(faults.Timers, explore.None), faults.Duplicates
 		space.Crashes, space.Restarts = faults.Crashes, faults.Crashes
 	})

@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/explore"
-	"github.com/faultline-go/faultline/pkg/internal/library/restrict"
 	"github.com/faultline-go/faultline/pkg/internal/system/convert"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -78,7 +77,7 @@ func Search(ctx context.Context, o explore.Options, s Service) (explore.Findings
 		if v = variants[(seed-first)%uint64(len(variants))]; seed-first >= commonRuns {
 			v = later[(seed-first)%uint64(len(later))]
 		}
-		if restrict.Of(ctx).MoreKinds {
+		if o.Rules.MoreKinds {
 			v = v.orFurther(seed-first, operations == 0, s.Weather.Cuts > 0)
 		}
 		v = s.scale.stretchVariant(v)
@@ -91,7 +90,7 @@ func Search(ctx context.Context, o explore.Options, s Service) (explore.Findings
 	system.New = s.node
 	whole := map[uint64]bool{} // the failures whose runs were not cut short
 	system.Run = func(w *sim.World) (err error) {
-		m := monitor{judge: newJudge(s, w), length: v.length, invariant: restrict.Of(ctx).Invariant}
+		m := monitor{judge: newJudge(s, w), length: v.length, invariant: o.Rules.Invariant}
 		if o.Aim {
 			err = m.run()
 		} else {
@@ -156,4 +155,10 @@ func (s Service) of(c sim.Config) Service {
 	s = s.filled()
 	s.Clients = c.Clients
 	return s
+}
+
+// NodesOf returns the function that makes the servers and clients of a schedule.
+func (s Service) NodesOf(c sim.Config) func(sim.ID) sim.Node {
+	s = s.of(c)
+	return s.node
 }

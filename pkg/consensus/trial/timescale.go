@@ -15,6 +15,13 @@ type timescale struct {
 	waits  time.Duration // takes the place of Calm in the deadlines for progress, if it is longer
 }
 
+// Stretched returns the service with faults that end at another time than [Calm]. The deadlines for
+// progress are stretched by the longer of the two times.
+func (s Service) Stretched(faults, waits time.Duration) Service {
+	s.scale = timescale{faults, waits}
+	return s
+}
+
 func (t timescale) calm() time.Duration { return cmp.Or(t.faults, Calm) }
 
 // stretch returns a time of the faults or the clients.

@@ -6,16 +6,28 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/explore"
-	"github.com/faultline-go/faultline/pkg/internal/library/restrict"
 	"github.com/faultline-go/faultline/pkg/internal/text/wording"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// confine returns a context in which explore.States searches only the runs of a trial.
-func (s Service) confine(ctx context.Context) context.Context {
-	rules := restrict.Of(ctx)
-	rules.ReliableClients, rules.MostDown, rules.FreeTimer, rules.Repeated = true, s.Weather.Most, "think", new(any)
-	return restrict.With(ctx, rules)
+// Bounds describe a set of runs for an exhaustive search. In these runs, any message may
+// also be delayed, or lost if the Weather allows it, and a client may
+// pause for any time between two operations.
+type Bounds struct {
+	Clients    int // the first so many of the service's clients take part
+	Operations int // of each client
+}
+
+// States searches all runs of a service within the bounds, after adjust has added faults and
+// properties to the Space. To test a protocol, use simtest.Spec.Exhaustive, which calls it.
+func States(ctx context.Context, s Service, b Bounds, adjust func(*explore.Space)) (explore.Verdict, error) {
+	if err := s.validate(); err != nil {
+		return explore.Verdict{}, err
+	}
+	s, workload := s.searched()
+	v, err := s.searchWithin(ctx, b, adjust)
+	v.Schedule.Workload = s.label(workload, 1)
+	return v, err
 }
 
 // searchWithin makes one search. It needs no budget for losses: to a safety property, a lost
@@ -36,6 +48,9 @@ func (s Service) searchWithin(ctx context.Context, a Bounds, adjust func(*explor
 	}
 	s.Operations = a.Operations
 	adjust(&space)
+	space.Rules.ReliableClients = true
+	space.Rules.MostDown = s.Weather.Most
+	space.Rules.FreeTimer = "think"
 	return explore.States(ctx, c, s.node, space)
 }
 
