@@ -17,13 +17,6 @@ func Before(t *sim.Trace, at time.Duration) *sim.Trace {
 	return part(t, end-windowed, end)
 }
 
-// After is the part of a trace that follows from a moment, the moment
-// included; nil if nothing was recorded.
-func After(t *sim.Trace, at time.Duration) *sim.Trace {
-	first := index(t, at)
-	return part(t, first, first+windowed)
-}
-
 // index is that of the first event not before the moment.
 func index(t *sim.Trace, at time.Duration) int {
 	i, _ := slices.BinarySearchFunc(t.Events, at, func(e sim.Event, at time.Duration) int {

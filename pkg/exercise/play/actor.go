@@ -69,8 +69,8 @@ type actor struct {
 	understudy sim.Node
 }
 
-// NewActor makes a process that says those lines of the cast that are its own.
-func NewActor(cast *Cast) sim.Node { return &actor{cast: cast, due: map[string]Line{}} }
+// newActor makes a process that says those lines of the cast that are its own.
+func newActor(cast *Cast) sim.Node { return &actor{cast: cast, due: map[string]Line{}} }
 
 func (a *actor) Start(env sim.Env) { a.say(env, a.cast.Lines) }
 

@@ -12,9 +12,9 @@ import (
 	"strings"
 )
 
-// MaxSize is the largest notebook that is read, in bytes; a larger one is
+// maxSize is the largest notebook that is read, in bytes; a larger one is
 // refused before it is parsed.
-const MaxSize = 64 << 20
+const maxSize = 64 << 20
 
 // Read reads the notebook in a file. The error names the file and says what
 // is wrong with it.
@@ -27,8 +27,8 @@ func Read(path string) (*Notebook, error) {
 		return nil, err
 	case !info.Mode().IsRegular():
 		return nil, fmt.Errorf("%s is not a file", path)
-	case info.Size() > MaxSize:
-		return nil, fmt.Errorf("%s is larger than %d MB: clear its outputs", path, MaxSize>>20)
+	case info.Size() > maxSize:
+		return nil, fmt.Errorf("%s is larger than %d MB: clear its outputs", path, maxSize>>20)
 	}
 	data, err := os.ReadFile(path)
 	if err != nil {
@@ -44,8 +44,8 @@ func Read(path string) (*Notebook, error) {
 // Parse decodes a notebook of format 4. A byte order mark, as some editors on
 // Windows write, is passed over.
 func Parse(data []byte) (*Notebook, error) {
-	if len(data) > MaxSize {
-		return nil, fmt.Errorf("larger than %d MB: clear the outputs", MaxSize>>20)
+	if len(data) > maxSize {
+		return nil, fmt.Errorf("larger than %d MB: clear the outputs", maxSize>>20)
 	}
 	top, err := decode(bytes.TrimPrefix(data, []byte("\ufeff")))
 	if err != nil {

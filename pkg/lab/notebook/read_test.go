@@ -59,7 +59,7 @@ func TestReadNamesTheFile(t *testing.T) {
 	if err := os.WriteFile(large, nil, 0o644); err != nil {
 		t.Fatal(err)
 	}
-	if err := os.Truncate(large, MaxSize+1); err != nil {
+	if err := os.Truncate(large, maxSize+1); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := Read(large); err == nil || !strings.Contains(err.Error(), "is larger than 64 MB") {

@@ -9,7 +9,7 @@ import (
 
 func TestEverySolutionIsRecognisedByItsCode(t *testing.T) {
 	const root = "../../../.."
-	solutions, err := ReadSolutions(root)
+	solutions, err := readSolutions(root)
 	if err != nil || len(solutions) == 0 {
 		t.Fatalf("there are no solutions (%v)", err)
 	}

@@ -36,7 +36,7 @@ func HasMarker(text string) bool {
 // solutions in the clone at root. It does not count lines that the blank exercise also has.
 // It notices copies, with any indentation, and not solutions that were written independently.
 func FindLeaks(root string, files fs.FS) (found []string, err error) {
-	secrets, err := ReadSolutions(root)
+	secrets, err := readSolutions(root)
 	if err == nil && len(secrets) == 0 {
 		err = fmt.Errorf("there are no solutions in %s", root)
 	}
@@ -93,8 +93,8 @@ type secret struct {
 // givenIn names the later exercises that deliberately begin with a solution of an earlier one.
 var givenIn = map[string][]string{"10a-raft-election.ipynb": {"10b-raft-log.ipynb"}}
 
-// ReadSolutions returns the solutions in the clone at root, apart from those that have no blank exercise yet.
-func ReadSolutions(root string) (secrets Solutions, err error) {
+// readSolutions returns the solutions in the clone at root, apart from those that have no blank exercise yet.
+func readSolutions(root string) (secrets Solutions, err error) {
 	names, _ := fs.Glob(os.DirFS(root), "solutions/[^.]*.ipynb") // the pattern is valid
 	for _, name := range names {
 		solution, err := os.ReadFile(filepath.Join(root, name))

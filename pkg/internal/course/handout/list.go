@@ -32,7 +32,7 @@ type List struct {
 // unless the program is installed. A lesson that cannot be read is listed, so that publishing it fails.
 func Select(root, course string) (*List, error) {
 	l := &List{Pictures: map[string][]byte{}, LeftOut: map[string]string{}, files: os.DirFS(course)}
-	solutions, err := ReadSolutions(root)
+	solutions, err := readSolutions(root)
 	if err != nil {
 		return nil, err
 	}

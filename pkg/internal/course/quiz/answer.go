@@ -54,7 +54,7 @@ func parseOption(answer string, options []string) (int, error) {
 			return i, nil
 		}
 	}
-	return 0, fmt.Errorf("it is not one of the options: give one letter from A to %s", Letter(len(options)-1))
+	return 0, fmt.Errorf("it is not one of the options: give one letter from A to %s", letterOf(len(options)-1))
 }
 
 // parseNumber reads a number with a decimal point or comma, followed by an optional unit.

@@ -20,8 +20,8 @@ func hashLinks(r *sim.Rand) (Question, bool) {
 		if slices.Contains(hashes, hash) {
 			return Question{}, false
 		}
-		lines[letter] = fmt.Sprintf("Block %s contains the hash %s, and its own hash is %s.", Letter(letter), hashes[i], hash)
-		hashes, order = append(hashes, hash), append(order, Letter(letter))
+		lines[letter] = fmt.Sprintf("Block %s contains the hash %s, and its own hash is %s.", letterOf(letter), hashes[i], hash)
+		hashes, order = append(hashes, hash), append(order, letterOf(letter))
 	}
 	changed := r.IntN(blocks - 1)
 	return Question{

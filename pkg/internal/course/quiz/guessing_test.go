@@ -61,7 +61,7 @@ func guesses(q Question) map[string]float64 {
 		}
 		return hits
 	}
-	hits["always "+Letter(q.Right)] = 1
+	hits["always "+letterOf(q.Right)] = 1
 	for name, prefer := range preferences {
 		var scores []float64
 		for i := range q.Options {

@@ -163,7 +163,7 @@ func (q Question) source(number int) string {
 	}
 	var options []string
 	for i, option := range q.Options {
-		options = append(options, fmt.Sprintf("- **%s.** %s", Letter(i), option))
+		options = append(options, fmt.Sprintf("- **%s.** %s", letterOf(i), option))
 	}
 	if options != nil {
 		source += fallback(strings.Join(options, "\n"))

@@ -12,7 +12,7 @@ var pagesHTML string
 
 var pages = template.Must(template.New("pages").Funcs(template.FuncMap{
 	"paragraphs": Paragraphs,
-	"letter":     Letter,
+	"letter":     letterOf,
 	"ordinal":    func(index int) int { return index + 1 },
 	"svg": func(q Question) (template.HTML, error) {
 		svg, err := q.SVG()

@@ -112,13 +112,13 @@ type Question struct {
 // Paragraphs splits a text of a question into its paragraphs.
 func Paragraphs(text string) []string { return strings.Split(text, "\n\n") }
 
-// Letter returns the label of the option with that index.
-func Letter(option int) string { return string(rune('A' + option)) }
+// letterOf returns the label of the option with that index.
+func letterOf(option int) string { return string(rune('A' + option)) }
 
 // Solution returns the right answer as a student would write it.
 func (q Question) Solution() string {
 	if len(q.Options) > 0 {
-		return Letter(q.Right)
+		return letterOf(q.Right)
 	}
 	if singular := strings.TrimSuffix(q.Units[0], "s"); q.Value == 1 && slices.Contains(q.Units, singular) {
 		return "1 " + singular

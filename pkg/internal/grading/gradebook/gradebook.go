@@ -59,7 +59,7 @@ type Book struct {
 	teams      []team
 	extensions []extension
 	resits     []resit
-	renamed    Renamed
+	renamed    renames
 	people     persons
 	enrolment  map[string]roster.Person      // by ID, if there is a History
 	unmasked   map[string]string             // the ID on the list of each anonymous participant who has handed in a quiz

@@ -13,8 +13,8 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
 )
 
-// Renamed lists the students whose quiz was written for another ID, name or address.
-type Renamed []rename
+// renames lists the students whose quiz was written for another ID, name or address.
+type renames []rename
 
 type rename struct {
 	who    name
@@ -23,7 +23,7 @@ type rename struct {
 
 // Wrote reports whether a quiz was written for a student of a list, possibly under a former
 // name. A rename never gives a student the quiz of somebody who is still on the list.
-func (renamed Renamed) Wrote(list *roster.List, who roster.Student, author quiz.Student) bool {
+func (renamed renames) Wrote(list *roster.List, who roster.Student, author quiz.Student) bool {
 	return isWrittenFor(author, list, who) || who.ID != "" && slices.ContainsFunc(renamed, func(r rename) bool {
 		return (who.ID == r.who.here.ID || who == r.who.onRoster) && isCalled(author, r.former) && !isListed(author, list)
 	})

@@ -152,12 +152,12 @@ func (s *search) shortfall(drafts []*draft) string {
 			reasons = append(reasons, reason)
 		}
 	}
-	missing(Next, "No further event has an effect that can be worked out by hand.")
-	missing(Sender, "No further event sends a message from a line that is beyond doubt.")
+	missing(nextKind, "No further event has an effect that can be worked out by hand.")
+	missing(senderKind, "No further event sends a message from a line that is beyond doubt.")
 	if s.passed {
-		missing(Change, "No change was found that makes a check fail, has an effect that a page can show, and is independent of the other questions.")
+		missing(changeKind, "No change was found that makes a check fail, has an effect that a page can show, and is independent of the other questions.")
 	} else {
-		missing(Change, "No run passes a check, so no change can make one fail.")
+		missing(changeKind, "No run passes a check, so no change can make one fail.")
 	}
 	return strings.Join(reasons, " ")
 }

@@ -110,10 +110,10 @@ func TestEverySolutionYieldsQuestions(t *testing.T) {
 				if slices.Contains(q.Ran, 0) {
 					t.Errorf("%s: a line that runs is not quoted: %v", q.Kind, q.Ran)
 				}
-				if q.Kind == Change && !lines[q.Line-1].Marked {
+				if q.Kind == changeKind && !lines[q.Line-1].Marked {
 					t.Errorf("line %d is not marked", q.Line)
 				}
-				if q.Kind != Sender {
+				if q.Kind != senderKind {
 					continue
 				}
 				last := lines[q.Calls[len(q.Calls)-1].First-1].Text
@@ -228,8 +228,8 @@ func TestNoQuestionTakesThePathOfTheGivenMessage(t *testing.T) {
 	question := func(q Question, score float64, ran ...int) *draft {
 		return &draft{Question: q, score: score, versions: []*event{{run: &run{}, ran: ran}}}
 	}
-	sender := question(Question{Kind: Sender, Message: "Want", Receiver: "n1", Calls: []Lines{{2, 2}, {9, 9}}}, 0, 1, 2, 7, 8, 9)
-	revealed, other := question(Question{Kind: Next}, 20, 1, 2, 7, 9), question(Question{Kind: Next}, 0, 1, 3, 12)
+	sender := question(Question{Kind: senderKind, Message: "Want", Receiver: "n1", Calls: []Lines{{2, 2}, {9, 9}}}, 0, 1, 2, 7, 8, 9)
+	revealed, other := question(Question{Kind: nextKind}, 20, 1, 2, 7, 9), question(Question{Kind: nextKind}, 0, 1, 3, 12)
 	if got := choose([]*draft{revealed, other}, []*draft{sender}, nil, func(*draft) bool { return true }); !slices.Equal(got, []*draft{other, sender}) {
 		t.Errorf("%d questions were chosen, and the first runs the lines %v", len(got), got[0].versions[0].ran)
 	}
@@ -278,7 +278,7 @@ func TestStudentsTextStaysText(t *testing.T) {
 	const text = `="></style><script>alert(1)</script>`
 	facts, parts := []Fact{{text, text}}, []Part{{text, text, text, text}}
 	p := Paper{ID: text, Name: text + "2", Submission: text, Sheet: Sheet{Code: [][]Line{{{1, text, true}}}, Constants: facts, Problem: text}}
-	for _, kind := range []string{Next, Sender, Change} {
+	for _, kind := range []string{nextKind, senderKind, changeKind} {
 		p.Questions = append(p.Questions, Question{Kind: kind, Parts: parts, Message: text, Receiver: text, Becomes: text, Failure: text,
 			Situation: Situation{text, text, text, text, text, text, facts, facts}})
 	}

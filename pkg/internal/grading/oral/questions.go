@@ -11,9 +11,9 @@ import (
 
 // The kinds of questions, in the order of a page.
 const (
-	Next   = "next"   // what does the node do at this event?
-	Sender = "sender" // which line sent this message?
-	Change = "change" // what goes wrong if the marked line is changed?
+	nextKind   = "next"   // what does the node do at this event?
+	senderKind = "sender" // which line sent this message?
+	changeKind = "change" // what goes wrong if the marked line is changed?
 )
 
 // Question is a question with its answer. It has no options: the student writes values or line numbers.
@@ -104,7 +104,7 @@ func (s *source) next(e *event) *draft {
 			effects++
 		}
 	}
-	d := s.newDraft(Next, parts, e)
+	d := s.newDraft(nextKind, parts, e)
 	if d == nil || effects == 0 {
 		return nil
 	}
@@ -125,7 +125,7 @@ func (s *source) sender(e *event) (best *draft) {
 		}) {
 			continue
 		}
-		calls, d := s.callsTo(m.line, e), s.newDraft(Sender, nil, e)
+		calls, d := s.callsTo(m.line, e), s.newDraft(senderKind, nil, e)
 		if calls == nil || d == nil || typeOf(m.text) == witness.Hidden {
 			continue
 		}
@@ -183,7 +183,7 @@ func (s *source) change(c mutation.Change, right, wrong *event) *draft {
 	if guessable {
 		return nil
 	}
-	d := s.newDraft(Change, parts, right, wrong)
+	d := s.newDraft(changeKind, parts, right, wrong)
 	if d == nil {
 		return nil
 	}
@@ -228,24 +228,24 @@ func (d *draft) answers() (list []string) {
 // independent reports whether neither question helps with the other: they are about different
 // runs, have different answers, and the message that Sender names does not answer the other.
 func independent(a, b *draft) bool {
-	if b.Kind == Sender {
+	if b.Kind == senderKind {
 		a, b = b, a
 	}
 	x, y := a.versions[0], b.versions[0]
 	if x.run == y.run {
 		return false
 	}
-	if a.Kind != Sender {
+	if a.Kind != senderKind {
 		return !slices.ContainsFunc(a.answers(), func(text string) bool { return slices.Contains(b.answers(), text) && len(text) > 5 }) &&
 			a.text() != b.text()
 	}
 	asksForIt := slices.ContainsFunc(b.answers(), func(answer string) bool { return strings.Contains(answer, a.Message) })
-	if slices.Equal(x.ran, y.ran) && (b.Kind == Next || asksForIt) || b.Line == a.Calls[len(a.Calls)-1].First {
+	if slices.Equal(x.ran, y.ran) && (b.Kind == nextKind || asksForIt) || b.Line == a.Calls[len(a.Calls)-1].First {
 		return false
 	}
 	// Sender says what the node sends in its event, and so in any event that takes the same path.
 	samePath := !slices.ContainsFunc(a.Calls, func(call Lines) bool { return !slices.Contains(y.ran, call.First) })
-	if b.Kind == Next && a.Receiver != "" && samePath {
+	if b.Kind == nextKind && a.Receiver != "" && samePath {
 		return false
 	}
 	return !slices.ContainsFunc(b.answers(), func(answer string) bool {

@@ -86,9 +86,9 @@ func TestAttacks(t *testing.T) {
 			}
 			t.Parallel()
 			// On a busy machine, the time for an event could end before the memory or the stack does.
-			limit := 30 * EventTime
+			limit := 30 * eventTime
 			if strings.HasPrefix(a.name, "endless loop") {
-				limit = EventTime
+				limit = eventTime
 			}
 			for _, v := range judgedWithin(t, w, limit, a.edits) {
 				if v.Passed != (a.says == "") || !strings.Contains(v.Message, a.says) {

@@ -20,7 +20,7 @@ func TestWaitingIsNoLoop(t *testing.T) {
 		{3 * time.Second, 0, false, true}, // a system that does not tell
 	} {
 		now := moment{wall: start.wall.Add(c.wall), cpu: c.cpu, known: c.known}
-		if now.over(start, EventTime) != c.over {
+		if now.over(start, eventTime) != c.over {
 			t.Errorf("%+v", c)
 		}
 	}

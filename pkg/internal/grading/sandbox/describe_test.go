@@ -18,7 +18,7 @@ func debugged(t *testing.T, edits ...string) []Verdict {
 	if err != nil {
 		t.Fatal(err)
 	}
-	verdicts, err := Judge(t.Context(), Job{Exercise: tally, WASM: wasm, Compiled: w.Compiled(), Draw: true, Debug: true, EventTime: EventTime / 4})
+	verdicts, err := Judge(t.Context(), Job{Exercise: tally, WASM: wasm, Compiled: w.Compiled(), Draw: true, Debug: true, EventTime: eventTime / 4})
 	if err != nil {
 		t.Fatal(err)
 	}

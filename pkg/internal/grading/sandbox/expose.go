@@ -5,7 +5,7 @@ import (
 	"strconv"
 )
 
-var errModule = ErrMalformedModule
+var errModule = errMalformedModule
 
 const (
 	customSection = 0

@@ -54,7 +54,7 @@ func TestFunctions(t *testing.T) {
 		t.Fatal(err)
 	}
 	for i, c := range cases {
-		verdicts, err := Judge(t.Context(), Job{Exercise: double, WASM: wasm, Compiled: w.Compiled(), First: uint64(100*i + 1), EventTime: EventTime / 4})
+		verdicts, err := Judge(t.Context(), Job{Exercise: double, WASM: wasm, Compiled: w.Compiled(), First: uint64(100*i + 1), EventTime: eventTime / 4})
 		if err != nil {
 			t.Fatalf("%s: %v", c.name, err)
 		}

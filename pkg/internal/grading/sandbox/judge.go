@@ -22,7 +22,7 @@ import (
 // microseconds and a usual submission a second or two, on any machine; these are
 // only met by code that does not end.
 const (
-	EventTime = 2 * time.Second
+	eventTime = 2 * time.Second
 	totalTime = 25 * time.Second
 )
 
@@ -70,7 +70,7 @@ type Verdict struct {
 // be loaded; any other is our own.
 func Judge(ctx context.Context, j Job) ([]Verdict, error) {
 	if j.EventTime == 0 {
-		j.EventTime = EventTime
+		j.EventTime = eventTime
 	}
 	if j.TotalTime == 0 {
 		j.TotalTime = totalTime
@@ -111,7 +111,7 @@ func Judge(ctx context.Context, j Job) ([]Verdict, error) {
 			return nil, err
 		}
 		// A further session follows a kill; who loops once likely loops again.
-		j.EventTime = min(j.EventTime, max(first/4, EventTime/4))
+		j.EventTime = min(j.EventTime, max(first/4, eventTime/4))
 	}
 	list := make([]Verdict, len(j.Exercise.Checks))
 	for i, c := range j.Exercise.Checks {

@@ -23,7 +23,7 @@ func TestTheWatchEndsAChildWithTooMuchMemory(t *testing.T) {
 	if err := c.cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
-	c.watch(EventTime, totalTime, 1)
+	c.watch(eventTime, totalTime, 1)
 	if err := c.wait(); !errors.Is(err, watchdog.ErrMemory) {
 		t.Errorf("the child ended with %v", err)
 	}

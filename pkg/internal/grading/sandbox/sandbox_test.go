@@ -48,7 +48,7 @@ func edited(t testing.TB, edits []string) string {
 // judgedBy builds and judges a changed tallyNode.
 func judgedBy(t *testing.T, w *Workshop, edits ...string) []Verdict {
 	t.Helper()
-	return judgedWithin(t, w, EventTime, edits)
+	return judgedWithin(t, w, eventTime, edits)
 }
 
 func judgedWithin(t *testing.T, w *Workshop, event time.Duration, edits []string) []Verdict {

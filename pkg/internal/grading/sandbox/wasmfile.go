@@ -5,8 +5,8 @@ import (
 	"errors"
 )
 
-// ErrMalformedModule reports a module that does not have the form that Go's linker writes.
-var ErrMalformedModule = errors.New("unusual module")
+// errMalformedModule reports a module that does not have the form that Go's linker writes.
+var errMalformedModule = errors.New("unusual module")
 
 // ErrDropSection is returned by the function passed to Rewrite to remove a section.
 var ErrDropSection = errors.New("drop this section")
@@ -16,14 +16,14 @@ var ErrDropSection = errors.New("drop this section")
 func RewriteModule(module []byte, change func(id byte, body []byte) ([]byte, error)) ([]byte, error) {
 	const header = 8
 	if len(module) < header {
-		return nil, ErrMalformedModule
+		return nil, errMalformedModule
 	}
 	out := append([]byte(nil), module[:header]...)
 	for rest := module[header:]; len(rest) > 0; {
 		id := rest[0]
 		size, n := binary.Uvarint(rest[1:])
 		if n <= 0 || size > uint64(len(rest)-1-n) {
-			return nil, ErrMalformedModule
+			return nil, errMalformedModule
 		}
 		rest = rest[1+n:]
 		body, err := change(id, rest[:size:size])

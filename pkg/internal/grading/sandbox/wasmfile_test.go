@@ -24,7 +24,7 @@ func TestRewrite(t *testing.T) {
 func TestTruncatedModulesAreRefused(t *testing.T) {
 	for _, module := range []string{"", header[:7], header + "\x01", header + "\x01\x80", header + "\x01\x02a"} {
 		_, err := RewriteModule([]byte(module), func(_ byte, body []byte) ([]byte, error) { return body, nil })
-		if !errors.Is(err, ErrMalformedModule) {
+		if !errors.Is(err, errMalformedModule) {
 			t.Errorf("%q: %v", module, err)
 		}
 	}

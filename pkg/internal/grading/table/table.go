@@ -117,12 +117,12 @@ func (t Table) Width() int {
 	return width
 }
 
-// Cell returns the [Text] of a cell, or "" if the row has no such column.
+// Cell returns the cellText of a cell, or "" if the row has no such column.
 func (t Table) Cell(row, column int) string {
 	if column < 0 || column >= len(t.Rows[row]) {
 		return ""
 	}
-	return Text(t.Rows[row][column])
+	return cellText(t.Rows[row][column])
 }
 
 // UseNumbers makes a column of a workbook hold its stored numbers instead of their display,

@@ -9,9 +9,9 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// Text returns a cell without the surrounding space and without the two forms of
+// cellText returns a cell without the surrounding space and without the two forms of
 // protection against spreadsheets: a leading apostrophe, and ="text".
-func Text(cell string) string {
+func cellText(cell string) string {
 	cell = strings.TrimSpace(cell)
 	if inner, ok := strings.CutPrefix(cell, `="`); ok && strings.HasSuffix(inner, `"`) {
 		return strings.TrimSuffix(inner, `"`)

@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// Equal is the file among an exercise's versions that says which changes make an
+// equalFile is the file among an exercise's versions that says which changes make an
 // equal program. Each paragraph names a function, shows lines of it before (-) and
 // after (+) a change, and ends with the reason why nobody can observe it:
 //
@@ -18,7 +18,7 @@ import (
 //
 // A line that is left out has no line after it. What follows the function's name in
 // brackets counts for nothing, so that validate's own lines can be used.
-const Equal = "equal.diff"
+const equalFile = "equal.diff"
 
 // Line is a line of a function before and after a change; "": it is left out.
 type Line struct{ Function, Before, After string }

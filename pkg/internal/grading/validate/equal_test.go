@@ -10,7 +10,7 @@ import (
 // TestEqual: what validate prints can be copied, with a reason below several
 // changes.
 func TestEqual(t *testing.T) {
-	path := filepath.Join(t.TempDir(), Equal)
+	path := filepath.Join(t.TempDir(), equalFile)
 	text := `Proposer.refuse (solution, cell [12], line 3)
 - p.round = max(p.round, 2)
 + p.round = 2

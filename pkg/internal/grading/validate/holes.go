@@ -57,8 +57,8 @@ func (h Holes) Closed() bool {
 func FindHoles(ctx context.Context, root string, e *exercise.Exercise, done func(done, total int)) (Holes, error) {
 	t := &trial{exercise: e, root: root}
 	found := Holes{Exercise: e.Name}
-	path := filepath.Join(t.versions(), Equal)
-	old := filepath.Join(t.versions(), "..", layout.OldVersions, Equal)
+	path := filepath.Join(t.versions(), equalFile)
+	old := filepath.Join(t.versions(), "..", layout.OldVersions, equalFile)
 	if _, err := os.Stat(old); err == nil {
 		path = old
 	}

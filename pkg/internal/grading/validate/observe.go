@@ -22,8 +22,8 @@ import (
 
 // What validate writes into an exercise's package.
 const (
-	Mistakes = "mistakes.json" // how its wrong versions show
-	Answers  = "answers.json"  // what its solution and they answer to its questions
+	mistakesFile = "mistakes.json" // how its wrong versions show
+	answersFile  = "answers.json"  // what its solution and they answer to its questions
 )
 
 // observed are the mistakes of the wrong versions with the symptoms that they
@@ -74,11 +74,11 @@ func (t *trial) answers(ctx context.Context, entries []*entry) (problem string, 
 		return "", err
 	}
 	table = bytes.ReplaceAll(table, []byte(`},"`), []byte("},\n\""))
-	fresh, err := t.keep(Answers, append(table, '\n'))
+	fresh, err := t.keep(answersFile, append(table, '\n'))
 	if fresh && t.options.Write {
 		return "Its answers were rewritten, and this program still has the old ones: validate it once more with `go run .`.", err
 	}
-	return stale(t.exercise, Answers, fresh), err
+	return stale(t.exercise, answersFile, fresh), err
 }
 
 // record brings the exercise's table of mistakes up to date, or says that it is
@@ -91,8 +91,8 @@ func (t *trial) record(list []exercise.Mistake) (problem string, err error) {
 	if err := lines.Encode(list); err != nil {
 		return "", err
 	}
-	fresh, err := t.keep(Mistakes, table.Bytes())
-	return stale(t.exercise, Mistakes, fresh && !t.options.Write), err
+	fresh, err := t.keep(mistakesFile, table.Bytes())
+	return stale(t.exercise, mistakesFile, fresh && !t.options.Write), err
 }
 
 func stale(e *exercise.Exercise, name string, is bool) string {

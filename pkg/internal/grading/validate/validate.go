@@ -22,8 +22,8 @@ import (
 
 // How many versions an exercise needs beside its solution.
 const (
-	RightVersions = 3
-	WrongVersions = 5
+	leastRight = 3
+	leastWrong = 5
 )
 
 // Options say how thoroughly an exercise is tried.
@@ -157,11 +157,11 @@ func (t *trial) missing(versions []version.Version) (missing []string) {
 			right++
 		}
 	}
-	if right < RightVersions {
-		missing = append(missing, fmt.Sprintf("It has %d right versions beside its solution, and needs %d.", right, RightVersions))
+	if right < leastRight {
+		missing = append(missing, fmt.Sprintf("It has %d right versions beside its solution, and needs %d.", right, leastRight))
 	}
-	if wrong < WrongVersions {
-		missing = append(missing, fmt.Sprintf("It has %d wrong versions, and needs %d.", wrong, WrongVersions))
+	if wrong < leastWrong {
+		missing = append(missing, fmt.Sprintf("It has %d wrong versions, and needs %d.", wrong, leastWrong))
 	}
 	if len(t.exercise.Hints) == 0 && len(t.exercise.LaterHints) == 0 {
 		missing = append(missing, "It has no LaterHints for students who ask for help.")

@@ -124,7 +124,7 @@ func TestFiles(t *testing.T) {
 		t.Fatalf("%d submissions, %v", len(list), err)
 	}
 	other := &exercise.Exercise{Name: "04a-other"}
-	if left := Of(other, list, []*exercise.Exercise{exactlyonce.Exercise, other}); len(left) != len(list) {
+	if left := submissionsFor(other, list, []*exercise.Exercise{exactlyonce.Exercise, other}); len(left) != len(list) {
 		t.Errorf("each file may be a student's, and %d of %d keep a row", len(left), len(list))
 	}
 	reports, err := grader(t).Grade(t.Context(), list)

@@ -76,7 +76,7 @@ func (c Class) Collect(ctx context.Context, paths []string) ([]Submission, error
 	}
 	list := c.handedIn(found)
 	if c.Only != nil {
-		list = Of(c.Only, list, c.Exercises)
+		list = submissionsFor(c.Only, list, c.Exercises)
 		if !slices.ContainsFunc(list, func(s Submission) bool { return s.Problem == "" }) {
 			return nil, fmt.Errorf("there is no submission of %s: leave out --exercise to grade all", c.Only.Name)
 		}

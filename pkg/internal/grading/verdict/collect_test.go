@@ -175,7 +175,7 @@ func TestReadAsPeopleSaveIt(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	output := `{"output_type": "stream", "name": "stdout", "text": "` + strings.Repeat("x", MaxSize) + `"}`
+	output := `{"output_type": "stream", "name": "stdout", "text": "` + strings.Repeat("x", maxSize) + `"}`
 	for name, text := range map[string]string{
 		"as it is": plain, "UTF-16": utf16, "Latin-1": strings.Replace(plain, "ä", "\xe4", 1), "a mark": "\ufeff" + plain,
 		"large outputs": strings.Replace(plain, `"outputs": []`, `"outputs": [`+output+`]`, 1),

@@ -18,8 +18,8 @@ import (
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
-// MaxSize is how large a submission may be without its outputs, in bytes.
-const MaxSize = 10 << 20
+// maxSize is how large a submission may be without its outputs, in bytes.
+const maxSize = 10 << 20
 
 // Submission is one notebook to grade, or a student who handed in none.
 type Submission struct {
@@ -76,8 +76,8 @@ func parse(data []byte) (*notebook.Notebook, error) {
 	if plain, err := withoutOutputs(data); err == nil {
 		data = plain
 	}
-	if len(data) > MaxSize {
-		return nil, fmt.Errorf("it is larger than %d MB, even without its outputs", MaxSize>>20)
+	if len(data) > maxSize {
+		return nil, fmt.Errorf("it is larger than %d MB, even without its outputs", maxSize>>20)
 	}
 	return notebook.Parse(data)
 }
@@ -190,10 +190,10 @@ func identify(n *notebook.Notebook, path string, exercises []*exercise.Exercise)
 
 var errNameless = errors.New("it does not say which exercise it is")
 
-// Of leaves what students handed in for one exercise, where they hand in all that
+// submissionsFor leaves what students handed in for one exercise, where they hand in all that
 // they have. A notebook that names no exercise is taken for it if the student has no
 // better one. A student who has none keeps one submission, with a Problem.
-func Of(e *exercise.Exercise, list []Submission, exercises []*exercise.Exercise) []Submission {
+func submissionsFor(e *exercise.Exercise, list []Submission, exercises []*exercise.Exercise) []Submission {
 	type choice struct{ right, unnamed, others []Submission }
 	choices := map[string]*choice{}
 	var students []string

@@ -91,8 +91,8 @@ const ProgramsVariable = "FAULTLINE_PROGRAMS"
 // these environment variables, and sets the second if its own input is a terminal.
 const ProtocolVariable, TerminalVariable = "FAULTLINE_PROTOCOL", "FAULTLINE_TERMINAL"
 
-// Exited is the kind of event that reports that a process has ended.
-const Exited realnode.Kind = "exited"
+// exited is the kind of event that reports that a process has ended.
+const exited realnode.Kind = "exited"
 
 // Open prepares a cluster without starting any process. The processes end with the context.
 // Report is called from several goroutines, and must not call the cluster's methods.
@@ -196,7 +196,7 @@ func (c *Cluster) spawn(id sim.ID) error {
 		if !p.killed.Load() {
 			c.crashes.Add(1)
 		}
-		c.report(realnode.Event{Node: id, At: time.Since(c.Epoch), Kind: Exited, Text: cmd.ProcessState.String()})
+		c.report(realnode.Event{Node: id, At: time.Since(c.Epoch), Kind: exited, Text: cmd.ProcessState.String()})
 		close(p.exited)
 		close(answers)
 	}()

@@ -370,7 +370,7 @@ func (c *console) show(e realnode.Event) {
 	switch e.Kind {
 	case realnode.Status:
 		c.statuses[e.Node] = e.Text
-	case Exited:
+	case exited:
 		delete(c.statuses, e.Node)
 	}
 	c.recent = append(c.recent[max(0, len(c.recent)-remembered):], e)

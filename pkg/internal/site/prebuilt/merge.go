@@ -75,7 +75,7 @@ switch entry := os.Getenv(%q); {
 default:
 panic("this program does not contain the cell")
 }
-}`, &imports, Variable, &cases)
+}`, &imports, entryVariable, &cases)
 }
 
 // newUnit returns a cell's package, and sets its Entry.

@@ -25,9 +25,9 @@ import (
 	"github.com/faultline-go/faultline/pkg/lab/toolchain"
 )
 
-// Variable is the environment variable that tells a program which of its cells to run.
+// entryVariable is the environment variable that tells a program which of its cells to run.
 // Its value is the cell's Entry.
-const Variable = "FAULTLINE_CELL"
+const entryVariable = "FAULTLINE_CELL"
 
 // Cell is a live cell: one whose outputs need its program to answer the reader.
 type Cell struct {

@@ -15,9 +15,9 @@ import (
 	"os"
 )
 
-// Noise is the factor by which a figure may be worse than its bound. With unchanged code, the
+// noise is the factor by which a figure may be worse than its bound. With unchanged code, the
 // ratios that have budgets differ by up to a fifth between runs on a shared host.
-const Noise = 1.25
+const noise = 1.25
 
 // Reporter is the part of testing.TB that receives the results.
 type Reporter interface {
@@ -63,13 +63,13 @@ func judge(t Reporter, what, bound string, figure float64, again func() float64,
 	if excess(figure) <= 1 {
 		return
 	}
-	if excess(figure) <= Noise {
+	if excess(figure) <= noise {
 		t.Logf("%s is %.2f, which misses %s by less than the noise", what, figure, bound)
 		return
 	}
-	if second := again(); excess(second) <= Noise {
+	if second := again(); excess(second) <= noise {
 		t.Logf("%s is %.2f, which misses %s, but a second measurement gives %.2f", what, figure, bound, second)
 	} else {
-		t.Errorf("%s is %.2f and then %.2f: both miss %s by more than the noise (a factor of %g)", what, figure, second, bound, Noise)
+		t.Errorf("%s is %.2f and then %.2f: both miss %s by more than the noise (a factor of %g)", what, figure, second, bound, noise)
 	}
 }

@@ -277,7 +277,7 @@ func TestATraceTellsTheSameStory(t *testing.T) {
 	s := tickers(jitter)
 	s.Config.Faults = []sim.Fault{sim.Partition(31*ms, sim.Group{0}, sim.Group{1}), sim.Crash(42*ms, 2), sim.Heal(77 * ms)}
 	s.Failure = &Failure{At: 100 * ms, Process: 0, Text: "wrong"}
-	recorder := &recorder{spec: &s, config: s.Config, until: s.Duration, limit: MaxEvents}
+	recorder := &recorder{spec: &s, config: s.Config, until: s.Duration, limit: maxEvents}
 	if err := recorder.run(); err != nil {
 		t.Fatal(err)
 	}
@@ -339,7 +339,7 @@ func TestLimitsHaveClearMessages(t *testing.T) {
 		t.Errorf("too many processes give %v", err)
 	}
 	s = Spec{Config: sim.Config{Nodes: 1}, NewNode: func(sim.ID) sim.Node { return spinner{} }}
-	if r := answer(t, s, Question{}).Recording; len(r.Frames) != MaxEvents || !strings.Contains(r.Notes[0], "at most 20000 events") || r.More {
+	if r := answer(t, s, Question{}).Recording; len(r.Frames) != maxEvents || !strings.Contains(r.Notes[0], "at most 20000 events") || r.More {
 		t.Errorf("an endless run has %d frames and the notes %q", len(r.Frames), r.Notes)
 	}
 }

@@ -257,7 +257,7 @@ func (r *recorder) draw() {
 	}
 	p.To = r.last() + 1
 	if r.draws > 0 {
-		p.To = MaxEvents + len(r.moves) + 1 // unless a later step uses up the budget
+		p.To = maxEvents + len(r.moves) + 1 // unless a later step uses up the budget
 	}
 }
 

@@ -36,7 +36,7 @@ func Record(spec Spec) (*Recording, error) {
 	if until == 0 && spec.Failure != nil {
 		until = max(spec.Failure.At, 1)
 	}
-	r := &recorder{spec: &spec, config: spec.Config, until: until, anchor: spec.At, limit: min(cmp.Or(spec.MaxEvents, defaultKept), MaxEvents), draws: 240}
+	r := &recorder{spec: &spec, config: spec.Config, until: until, anchor: spec.At, limit: min(cmp.Or(spec.MaxEvents, defaultKept), maxEvents), draws: 240}
 	if until > 0 {
 		if err := r.placeWindow(); err != nil {
 			return nil, err
@@ -84,7 +84,7 @@ func (r *recorder) placeWindow() error {
 	})
 	if wanted < maxSkipped {
 		end := min(wanted+r.limit/10, steps) + 2
-		r.limit = min(max(r.limit, end-untold), mostWidening*r.limit, MaxEvents)
+		r.limit = min(max(r.limit, end-untold), mostWidening*r.limit, maxEvents)
 		r.skipped = max(end-r.limit, 0)
 	}
 	return nil
@@ -111,7 +111,7 @@ func fromTrace(t *sim.Trace, spec Spec, toEnd bool) (*Recording, error) {
 			}
 		}
 	}
-	limit := min(cmp.Or(spec.MaxEvents, defaultKept), MaxEvents)
+	limit := min(cmp.Or(spec.MaxEvents, defaultKept), maxEvents)
 	end := min(max(wanted+limit/10, limit), len(starts))
 	skipped := max(end-limit, 0)
 	starts = append(starts, len(t.Events))

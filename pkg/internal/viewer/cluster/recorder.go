@@ -125,7 +125,7 @@ func (r *recorder) simulate() (sim.Stop, error) {
 func (r *recorder) enough() bool {
 	n, now := len(r.Frames), r.world.Now()
 	switch {
-	case n >= r.limit || len(r.Flights) >= 2*MaxEvents && !r.skipping || r.events > int(sim.Everything)*3/4:
+	case n >= r.limit || len(r.Flights) >= 2*maxEvents && !r.skipping || r.events > int(sim.Everything)*3/4:
 		return true
 	case r.onlyPictures && r.draws == 0, r.director.stops, r.hasReachedFailure():
 		return true

@@ -16,7 +16,7 @@ import (
 // The limits of a recording.
 const (
 	MaxProcesses = 24
-	MaxEvents    = 20_000
+	maxEvents    = 20_000
 )
 
 // Spec describes a run and how it is shown. Only Config and NewNode are required.

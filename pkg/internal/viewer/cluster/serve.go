@@ -143,7 +143,7 @@ func (s Spec) recorder(q Question) (*recorder, error) {
 	if !hasLatency(c) {
 		c.Link.Latency = sim.Constant(defaultDelay)
 	}
-	r := &recorder{spec: &s, until: q.Until, limit: MaxEvents, typical: typicalDelay(c), draws: 12, drawAt: q.At, knownKinds: q.Kinds}
+	r := &recorder{spec: &s, until: q.Until, limit: maxEvents, typical: typicalDelay(c), draws: 12, drawAt: q.At, knownKinds: q.Kinds}
 	if q.Want == "scene" {
 		if s.Script == nil {
 			return nil, errors.New("this cluster is not a scene")

@@ -26,9 +26,9 @@ type SVG struct {
 }
 
 const (
-	// Fonts are what to take where Liberation Sans is not there: Arial and
+	// fontFamily is what to take where Liberation Sans is not there: Arial and
 	// Helvetica have the same widths.
-	Fonts = "Liberation Sans,Arial,Helvetica,sans-serif"
+	fontFamily = "Liberation Sans,Arial,Helvetica,sans-serif"
 	// mostBytes is the size up to which a document gets tips.
 	mostBytes = 59_000
 )
@@ -42,7 +42,7 @@ func (s *SVG) Document(title, description string) []byte {
 		fits = "none"
 	}
 	fmt.Fprintf(&out, `<svg xmlns="http://www.w3.org/2000/svg" width="%.0f" height="%.0f" viewBox="0 0 %s %s" role="img" style="max-width:%s;height:auto" font-family="%s" text-rendering="geometricPrecision">`,
-		s.Width/Pixel, s.Height/Pixel, number(s.Width), number(s.Height), fits, Fonts)
+		s.Width/Pixel, s.Height/Pixel, number(s.Width), number(s.Height), fits, fontFamily)
 	fmt.Fprintf(&out, "<title>%s</title><desc>%s</desc>\n%s", html.EscapeString(title), html.EscapeString(description), s.body.Bytes())
 	if len(s.tips) > 0 {
 		out.WriteString(`<g class="tips" fill-opacity="0" stroke-opacity="0">` + "\n")

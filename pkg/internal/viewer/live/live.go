@@ -58,7 +58,7 @@ type Position struct {
 
 // A record is the marker, one of these bytes, JSON, and a line break.
 const (
-	DisplayRecord = 'D'
+	displayRecord = 'D'
 	AnswerRecord  = 'A'
 )
 
@@ -142,7 +142,7 @@ func Answer(v any) {
 // Display sends one output of a repeat: an object with its forms by media type.
 func Display(forms any) {
 	if !Asked() {
-		write(DisplayRecord, forms)
+		write(displayRecord, forms)
 	}
 }
 

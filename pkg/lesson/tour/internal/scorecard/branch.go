@@ -35,9 +35,9 @@ type branchWatch struct {
 
 // watchOf returns nil if a replay draws no chain of this computer.
 func (t Trick) watchOf(id sim.ID) *branchWatch {
-	views := map[sim.ID]View{Tokyo: BobsChain, Paris: DavesChain}
+	views := map[sim.ID]View{tokyo: BobsChain, paris: DavesChain}
 	if t.Plan == SecretChain {
-		views = map[sim.ID]View{Tokyo: PublicChain, Oslo: AlicesChain}
+		views = map[sim.ID]View{tokyo: PublicChain, Oslo: AlicesChain}
 	}
 	if view, ok := views[id]; ok {
 		return &branchWatch{view: view}

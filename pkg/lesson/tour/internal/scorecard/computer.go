@@ -155,7 +155,7 @@ func (alias) Receive(env sim.Env, from sim.ID, message any) {
 // shopOf returns the computer of the shop that a payment goes to.
 func shopOf(p nakamoto.Payment) sim.ID {
 	if p.To == davesAccount {
-		return Paris
+		return paris
 	}
-	return Tokyo
+	return tokyo
 }

@@ -67,7 +67,7 @@ func (d day) play(w *sim.World) error {
 			return stop.Err
 		}
 		if aliceHasABike(w) {
-			if err := w.Request(Tokyo, customer{aliceToBob, alicesPatience}); err != nil {
+			if err := w.Request(tokyo, customer{aliceToBob, alicesPatience}); err != nil {
 				return err
 			}
 		}
@@ -175,13 +175,13 @@ func (d day) requests() (requests []sim.Request) {
 			requests = append(requests, request(aliceArrives, id, offerOf(aliceToBob, aliceToDave)))
 		}
 	}
-	requests = append(requests, request(aliceArrives, Tokyo, customer{aliceToBob, alicesPatience}))
+	requests = append(requests, request(aliceArrives, tokyo, customer{aliceToBob, alicesPatience}))
 	if d.Plan != Repeat && d.Plan != SecretChain {
-		requests = append(requests, request(aliceArrives, Paris, customer{aliceToDave, alicesPatience}))
+		requests = append(requests, request(aliceArrives, paris, customer{aliceToDave, alicesPatience}))
 	}
 	return append(requests,
-		request(carolArrives, Tokyo, customer{payment(carolsFirstCoin, bobsAccount), Patience}),
-		request(carolArrives, Paris, customer{payment(carolsSecondCoin, davesAccount), Patience}),
+		request(carolArrives, tokyo, customer{payment(carolsFirstCoin, bobsAccount), Patience}),
+		request(carolArrives, paris, customer{payment(carolsSecondCoin, davesAccount), Patience}),
 	)
 }
 
@@ -193,7 +193,7 @@ func (d day) faults() (faults []sim.Fault) {
 	case d.Cuts:
 		faults = append(faults, sim.Partition(0, d.west(), d.east()), sim.Heal(d.Lasts))
 	case d.Plan == SecretChain && !d.Mining:
-		others := sim.Group{Tokyo, Seoul, Berlin, Paris, Lagos}
+		others := sim.Group{tokyo, seoul, berlin, paris, lagos}
 		faults = append(faults, sim.Partition(0, conspirators, others), sim.Heal(secrecy-time.Second))
 	case d.Plan == SecretChain: // her head start of one block, which Oslo mines once it knows of the payment
 		faults = append(faults, sim.Fire(2*aliceArrives, Oslo, "found"))

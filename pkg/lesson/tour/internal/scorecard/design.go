@@ -24,12 +24,12 @@ type Design struct {
 
 // The computers. Bob's shop uses Tokyo, Dave's shop uses Paris, and Oslo belongs to Alice.
 const (
-	Tokyo sim.ID = iota
-	Seoul
-	Berlin
-	Paris
-	Lagos
-	Lima
+	tokyo sim.ID = iota
+	seoul
+	berlin
+	paris
+	lagos
+	lima
 	Oslo
 	Computers = 7
 )

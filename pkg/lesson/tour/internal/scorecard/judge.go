@@ -78,7 +78,7 @@ func judge(d Design, outputs []sim.Out) (result Day) {
 
 func eventOf(out sim.Out, r report) Event {
 	shop := "Bob"
-	if out.Node == Paris {
+	if out.Node == paris {
 		shop = "Dave"
 	}
 	return Event{

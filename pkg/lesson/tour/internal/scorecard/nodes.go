@@ -21,7 +21,7 @@ func (d day) node(id sim.ID, isRestart bool) sim.Node {
 		return sim.Twins(a, b, d.west(), honestEast)
 	}
 	c := &computer{chain: d.chain(id), isOld: d.Plan == Upgrade && (isRestart || !d.IsWest(id))}
-	if id == Tokyo || id == Paris {
+	if id == tokyo || id == paris {
 		c.till = &till{design: d.Design, chain: c.chain}
 	}
 	if d.isWatched {

@@ -54,13 +54,13 @@ var tricks = []Trick{
 		Name:    "The crash",
 		Story:   "Three of the seven computers crash, and Alice pays both shops with one coin.",
 		Defence: "The remaining computers never let both of her payments count.",
-		Crashed: sim.Group{Seoul, Lagos, Lima},
+		Crashed: sim.Group{seoul, lagos, lima},
 	},
 	{
 		Name:    "The broken cable",
 		Story:   "Tokyo and Seoul are cut off for three hours, and Alice pays on both sides.",
 		Defence: "No shop sold her a bike for a payment that was later undone.",
-		West:    sim.Group{Tokyo, Seoul},
+		West:    sim.Group{tokyo, seoul},
 		Lasts:   3 * time.Hour,
 		Ending:  "The cable is repaired.",
 		Cuts:    true,
@@ -101,7 +101,7 @@ var tricks = []Trick{
 		Name:    "March 2013, retold",
 		Story:   "Four computers run a new version, which accepts a block that the other three find too large. Alice pays on both sides.",
 		Defence: "The two versions never sold two bikes for her coin.",
-		West:    sim.Group{Tokyo, Seoul, Berlin, Oslo},
+		West:    sim.Group{tokyo, seoul, berlin, Oslo},
 		Lasts:   6 * time.Hour,
 		Ending:  "The four computers go back to the old version.",
 		Plan:    Upgrade,
@@ -109,7 +109,7 @@ var tricks = []Trick{
 }
 
 // conspirators are the computers that keep Alice's secret ledger, in every design.
-var conspirators = sim.Group{Lima, Oslo}
+var conspirators = sim.Group{lima, Oslo}
 
 // tricks returns the rows of the design's card. Repeating a payment can only
 // hurt a rule that a reader has edited to accept it.
@@ -133,7 +133,7 @@ func (t Trick) Conspires(id sim.ID) bool {
 
 func (t Trick) west() sim.Group {
 	if t.West == nil {
-		return sim.Group{Tokyo, Seoul, Berlin}
+		return sim.Group{tokyo, seoul, berlin}
 	}
 	return t.West
 }
