@@ -17,7 +17,7 @@ import (
 func TestAnExerciseRunsFromTheTopWithoutItsText(t *testing.T) {
 	sample.Slow(t)
 	h, dir := readyHome(t), t.TempDir()
-	n, err := notebook.Read(filepath.Join("..", "..", "solutions", "04b-lamport-clock.ipynb"))
+	n, err := notebook.Read(filepath.Join("../../..", "solutions", "04b-lamport-clock.ipynb"))
 	if err != nil {
 		t.Fatal(err)
 	}

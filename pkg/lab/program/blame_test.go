@@ -59,7 +59,7 @@ type lessonPackages struct{ program.Packages }
 
 func (p lessonPackages) Named(name string) []string {
 	for _, dir := range []string{name, "lesson/" + name, "chart/" + name} {
-		if info, err := os.Stat("../" + dir); err == nil && info.IsDir() {
+		if info, err := os.Stat("../../" + dir); err == nil && info.IsDir() {
 			return []string{"github.com/faultline-go/faultline/pkg/" + dir}
 		}
 	}

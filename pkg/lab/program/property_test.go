@@ -71,7 +71,7 @@ func TestRealFilesKeepTheirSyntaxTrees(t *testing.T) {
 }
 
 func goFiles(t *testing.T) (paths []string) {
-	err := filepath.WalkDir("..", func(path string, d fs.DirEntry, err error) error {
+	err := filepath.WalkDir("../..", func(path string, d fs.DirEntry, err error) error {
 		if err == nil && strings.HasSuffix(path, ".go") && !strings.Contains(path, "testdata") {
 			paths = append(paths, path)
 		}

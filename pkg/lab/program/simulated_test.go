@@ -198,7 +198,7 @@ func TestVersions(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		versions, err := version.Read(filepath.Join("..", e.Package[strings.Index(e.Package, "/exercise/")+1:], "_versions"))
+		versions, err := version.Read(filepath.Join("../..", e.Package[strings.Index(e.Package, "/exercise/")+1:], "_versions"))
 		if err != nil || len(versions) == 0 {
 			t.Fatalf("%d versions of %s, %v", len(versions), e.Name, err)
 		}

@@ -16,7 +16,7 @@ import (
 func clone(t *testing.T) string {
 	t.Helper()
 	root := t.TempDir()
-	data, err := os.ReadFile(filepath.Join("..", "..", "..", listFile))
+	data, err := os.ReadFile(filepath.Join("../../../..", listFile))
 	if err != nil {
 		t.Fatal(err)
 	}

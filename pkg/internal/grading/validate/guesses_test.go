@@ -66,7 +66,7 @@ var indentation = regexp.MustCompile(`\n\s+`)
 
 // judgeAll compiles the versions of an exercise into one program, and returns their verdicts.
 func judgeAll(t *testing.T, e *exercise.Exercise, versions []version.Version) [][]sandbox.Verdict {
-	trial := &trial{exercise: e, root: filepath.Join("..", "..")}
+	trial := &trial{exercise: e, root: "../../../.."}
 	solution, err := trial.extract(release.Solutions)
 	if err != nil {
 		t.Fatal(err)
@@ -151,7 +151,7 @@ func TestNineGuessesInTenAreRight(t *testing.T) {
 			if y.right == 0 || y.right < 9*y.wrong {
 				t.Errorf("%d guesses are right, and %d wrong", y.right, y.wrong)
 			}
-			manual, err := os.ReadFile(filepath.Join("..", "..", "docs", "learn", "course.md"))
+			manual, err := os.ReadFile(filepath.Join("../../../..", "docs", "learn", "course.md"))
 			row := fmt.Sprintf("%d of %d guesses", y.wrong, y.right+y.wrong)
 			if name == "fresh" && (err != nil || !strings.Contains(string(manual), row)) {
 				t.Errorf("docs/learn/course.md must have the figures %s (%v)", row, err)

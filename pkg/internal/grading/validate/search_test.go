@@ -59,7 +59,7 @@ type searcher struct {
 }
 
 func newSearcher(t *testing.T, e *exercise.Exercise) searcher {
-	s := searcher{trial: &trial{exercise: e, root: filepath.Join("..", "..")}, files: map[string][]byte{}}
+	s := searcher{trial: &trial{exercise: e, root: "../../../.."}, files: map[string][]byte{}}
 	solution, err := s.trial.extract(release.Solutions)
 	if err != nil {
 		t.Fatal(err)

@@ -20,7 +20,7 @@ const TargetSize = "target-size"
 func Violations(t testing.TB, selector string, extraRules ...string) string {
 	t.Helper()
 	_, self, _, _ := runtime.Caller(0)
-	source, err := os.ReadFile(filepath.Join(filepath.Dir(self), "../../../web/node_modules/axe-core/axe.min.js"))
+	source, err := os.ReadFile(filepath.Join(filepath.Dir(self), "../../viewer/web/node_modules/axe-core/axe.min.js"))
 	if err != nil {
 		t.Fatalf("axe-core is missing (%v): run .ci/npm, which installs it", err)
 	}

@@ -108,7 +108,7 @@ func TestEmbeddedBundlesAreCurrent(t *testing.T) {
 		{"picture.css", "components/picture/picture.css", b.Module},
 		{"cluster/viewer.js", "components/cluster/viewer.js", b.Module},
 		{"cluster/viewer.css", "components/cluster/viewer.css", b.Module},
-		{"../internal/setup/export/charts.js", "hosts/standalone/export.js", b.Script},
+		{"../../../lab/setup/export/charts.js", "hosts/standalone/export.js", b.Script},
 	} {
 		content, err := file.bundle(file.entry)
 		if err != nil {
