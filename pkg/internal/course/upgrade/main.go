@@ -103,7 +103,9 @@ func prepare(g *clone, base, head, target string) (*plan, error) {
 	p := &plan{git: g, head: head, next: target, target: target, merged: tree{}, was: map[string]string{}, fresh: map[string][]byte{}}
 	g.succeeds("update-index", "-q", "--refresh") // it fails if a file has changed
 	before, ours, theirs := g.tree(base), g.tree(head), g.tree(target)
-	p.moves = g.moves(base, target)
+	if slices.ContainsFunc(g.changed(base), func(name string) bool { return !isCourseNotebook(name) }) {
+		p.moves = g.moves(base, target) // this takes seconds, and most readers have changed only notebooks
+	}
 	staged, unstaged := g.changed("--cached"), g.changed()
 	p.hasAddedExercise = slices.Contains(g.changed(base), "pkg/course/course.go")
 	for _, name := range g.changed(base, target) {
