@@ -9,8 +9,6 @@ import (
 	"testing"
 
 	"github.com/spf13/cobra"
-
-	_ "github.com/faultline-go/faultline/pkg/internal/testkit/updateflag"
 )
 
 func TestAWrongFlagIsExplained(t *testing.T) {
