@@ -13,7 +13,7 @@ import (
 // card blames no placeholder of a later step.
 func (d *Definition) withSteps(file []byte) []byte {
 	const clause = "package main"
-	file = bytes.Replace(file, []byte(clause), fmt.Appendf(nil, "%s\n\nimport faultlineSteps %q", clause, packages+"internal/steps"), 1)
+	file = bytes.Replace(file, []byte(clause), fmt.Appendf(nil, "%s\n\nimport faultlineSteps %q", clause, packages+"internal/library/steps"), 1)
 	return fmt.Appendf(file, "\nfunc init() { faultlineSteps.Add(%q) }\n", d.steps())
 }
 
