@@ -5,7 +5,8 @@ import { sceneType } from "../../outputs.js";
 import { withBets } from "./bets.js";
 
 /** @param {string} path from the repository's root */
-const cellsOf = (path) => JSON.parse(readFileSync(new URL(`../../../../../../../${path}`, import.meta.url), "utf8")).cells;
+const cellsOf = (path) =>
+  JSON.parse(readFileSync(new URL(`../../../../../../../${path}`, import.meta.url), "utf8")).cells;
 const betsOf = (cell) => cell.metadata?.faultline_scenes ?? {};
 
 test("every bet on the tour of 7caf8003 survives two updates", () => {
