@@ -133,20 +133,30 @@ type gradescopeTest struct {
 	Tags       []string `json:"tags"`
 }
 
-// WriteGradescope writes one submission's results.json.
+// WriteGradescope writes one submission's results.json. If a secret drew the runs, students see
+// before the due date only whether the checks could run.
 func WriteGradescope(w io.Writer, r Report) error {
 	g := gradescope{Score: r.Points(), ExecutionTime: r.Took.Round(time.Millisecond).Seconds(),
 		Output: r.headline(), OutputFormat: "text", Visibility: "visible", Tests: []gradescopeTest{}}
+	if r.Secret && r.Error == "" {
+		g.Visibility = "after_due_date"
+	}
 	if r.Version != "" {
 		g.Extra = map[string]string{"faultline_version": r.Version}
 	}
 	for i, c := range r.Checks {
 		test := gradescopeTest{Name: c.Name, Number: strconv.Itoa(i + 1), Score: float64(c.earned()), MaxScore: float64(c.Points),
-			Status: "failed", Output: c.explained(), Visibility: "visible", Tags: []string{}}
+			Status: "failed", Output: c.explained(), Visibility: g.Visibility, Tags: []string{}}
 		if c.Passed {
 			test.Status = "passed"
 		}
 		g.Tests = append(g.Tests, test)
+	}
+	if r.Secret && r.Error == "" { // the text above the tests has no visibility of its own
+		if len(g.Tests) > 0 {
+			g.Tests[0].Output = g.Output + "\n\n" + g.Tests[0].Output
+		}
+		g.Output = r.Exercise + " was checked. The results appear after the due date."
 	}
 	out := json.NewEncoder(w)
 	out.SetEscapeHTML(false)
