@@ -73,9 +73,7 @@ func TestCourseFileInTheClone(t *testing.T) {
 	}
 	o.run(0, "release --check") // it gives nothing to a class, so the version does not matter
 	o.run(0, "release --course none")
-	for _, ignore := range []string{".gitignore", ".dockerignore"} {
-		o.has(o.read(filepath.Join(clone, ignore)), coursefile.Names...)
-	}
+	o.has(o.read(filepath.Join(clone, ".gitignore")), coursefile.Names...)
 }
 
 func TestCommandsThatNeedAClone(t *testing.T) {
