@@ -48,7 +48,7 @@ func TestClassFollowsTheGuide(t *testing.T) {
 	said, _ := o.run(0, "class @")
 	o.has(said, "Needs a decision:\n  - Dora Sample: 00a is unknown", "00a: 4 new grades", "00a: 4 of 5 graded, on average 65.0 of 100")
 	o.has(o.read(o.path("out/grades.csv")), "ann@example.org,100", "ben@example.org,80", "cem@example.org,80", "emil@example.org,0")
-	o.has(o.read(o.path("out/upload/moodle-00a.csv")), "cem@example.org,80,", "dora@example.org,,")
+	o.has(o.read(o.path("out/upload/moodle-00a.csv")), "cem@example.org,80,")
 
 	o.replace("by-hand.csv", "Dora Sample,00a-quiz,", "Dora Sample,00a-quiz,70")
 	o.replace("course.yaml", "# extensions:", "extensions: [{student: cem@example.org, days: 1}]")

@@ -201,8 +201,6 @@ func changesByHand(marks report.Marks, before, after []verdict.Report) (changes 
 			change.Text += ": lower them unless that is a bonus, which belongs in a column called bonus"
 		case old.Judged() && r.Points() == old.Points(), old.Lack == rules.NoMark && !replaced:
 			continue
-		case replaced && line.comment == "" && line.points > 0 && r.Points() < old.Points()/2:
-			change.Text += ": if that is meant as a bonus, note that spreadsheets drop the sign of +5, and use a column called bonus"
 		}
 		changes = append(changes, change)
 	}

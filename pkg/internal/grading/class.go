@@ -35,6 +35,8 @@ type Class struct {
 	lost     []string          // the grades that this table gave before it went missing
 	earnings []folder.Earning  // for the next run
 	files    map[string][]byte // for the folder Out
+
+	questioned map[[2]string]bool // see isInQuestion
 }
 
 // OpenClass reads a class's folder. Only the course file changes the exercises' points.

@@ -37,7 +37,7 @@ func TestARegradeOnThePlatformIsKeptUntilItIsDecided(t *testing.T) {
 }
 
 func TestARegradeIsKeptIfTheOrderOfExportsIsUnknown(t *testing.T) {
-	for _, names := range [][2]string{{"in/a.csv", "in/b.csv"}, {"in/b.csv", "in/a.csv"}, {"in/a.csv", "roster.csv"}} {
+	for _, names := range [][2]string{{"in/a.csv", "in/b.csv"}, {"in/b.csv", "in/a.csv"}} {
 		s := newSchool(t, true).firstWeek()
 		s.write(names[0], s.export())
 		s.enter(2, "9.5")
@@ -97,24 +97,6 @@ func TestAnOldTableIsOutdatedWhenMostOfTheClassHasChanged(t *testing.T) {
 		s.expect("7|6|5")
 		s.expectUpload("7|6|5")
 	})
-}
-
-func TestASectionKeepsItsExportWhileOneOfItsStudentsNeedsIt(t *testing.T) {
-	s := newSchool(t, true)
-	s.downloadWork()
-	s.run()
-	ada, bo, cy, dev := s.pupils[0], s.pupils[1], s.pupils[2], s.pupils[3]
-	eve := pupil{5, "Eve Elm", "s5@example.org"}
-	s.pupils = []pupil{ada, bo, cy}
-	s.downloadTable()
-	s.pupils = []pupil{cy, dev, eve} // Cy has moved to the other section
-	s.downloadTable()
-	s.pupils = []pupil{ada, cy, dev, eve} // Bo has left
-	s.saveRoster()
-	s.run()
-	if uploads := s.find("out/upload/*.csv"); len(uploads) != 2 {
-		t.Errorf("the uploads are %q, and not one for each section", uploads)
-	}
 }
 
 func TestSomebodyWhoLeftBeforeTheFirstRun(t *testing.T) {

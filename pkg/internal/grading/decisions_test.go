@@ -21,7 +21,7 @@ func TestAnAcceptedRegradeOutlastsItsLineByHand(t *testing.T) {
 		s.expect("10|9.5|9|0")
 		s.remove("by-hand.csv")
 		for range 2 {
-			s.expect("10|7|9|0", "Bo Birch, 00c: 9.5", "has 9.5")
+			s.expect("10|7|9|0", "Bo Birch, 00c: 9.5")
 			s.expectUpload("10|9.5|9|0")
 		}
 		s.write("by-hand.csv", "")

@@ -12,7 +12,6 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/grading/folder"
 	"github.com/faultline-go/faultline/pkg/internal/grading/gradebook"
-	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
 	"github.com/faultline-go/faultline/pkg/internal/text/dates"
 )
 
@@ -71,55 +70,18 @@ func describeDownload(sheet gradebook.Sheet) folder.Download {
 	return d
 }
 
-// gradebooks returns the exports of each gradebook that are not known to be outdated, beginning
-// with the one that seems the latest. Each section of a class may have a gradebook of its own.
-func (c *Class) gradebooks() (books [][]gradebook.Sheet) {
-	exports := slices.Clone(c.Book.Exports)
-	slices.SortStableFunc(exports, func(x, y gradebook.Sheet) int {
+// exports returns the gradebooks of Canvas and Blackboard, beginning with the one that seems the latest.
+func (c *Class) exports() []gradebook.Sheet {
+	return slices.SortedStableFunc(slices.Values(c.Book.Exports), func(x, y gradebook.Sheet) int {
 		if order := strings.Compare(timeOf(y), timeOf(x)); order != 0 {
 			return order
 		}
 		return c.Book.CompareDownloads(y, x)
 	})
-	for _, export := range exports {
-		i := slices.IndexFunc(books, func(book []gradebook.Sheet) bool { return c.sameStudents(book[0].List, export.List) })
-		if i < 0 {
-			books = append(books, []gradebook.Sheet{export})
-		} else if compareExports(export, books[i][0]) == 0 {
-			books[i] = append(books[i], export)
-		}
-	}
-	roster := gradebook.Sheet{Path: c.request.Course.Roster.Text, List: c.Book.Enrolled}
-	if data, err := os.ReadFile(roster.Path); err != nil || !folder.IsExport(data) {
-		return books
-	}
-	if books == nil {
-		books = append(books, nil)
-	}
-	for i := range books {
-		books[i] = append(books[i], roster)
-	}
-	return books
 }
 
-// sameStudents reports whether two tables share at least half of the students of the shorter one,
-// or whether the later one lacks only those who have left the class.
-func (c *Class) sameStudents(later, earlier *roster.List) bool {
-	shared, isComplete := 0, true
-	for _, s := range earlier.Students {
-		if _, ok := later.Named(s.ID); ok {
-			shared++
-		} else if isComplete {
-			isComplete = c.hasLeft(s, earlier)
-		}
-	}
-	return isComplete || 2*shared >= min(len(later.Students), len(earlier.Students))
-}
-
-func (c *Class) hasLeft(s roster.Student, from *roster.List) bool {
-	if c.Book.Roster == nil {
-		return false
-	}
-	ours, ok := c.Book.Roster.Same(s, from)
-	return ok && c.Book.HasLeft(ours.ID)
+// hasGradebook reports whether the class is on Canvas or Blackboard, as an export or the roster shows.
+func (c *Class) hasGradebook() bool {
+	data, _ := os.ReadFile(c.request.Course.Roster.Text) // a class may have no roster
+	return len(c.Book.Exports) > 0 || folder.IsExport(data)
 }

@@ -24,14 +24,17 @@ func (c *Class) applyTable() error {
 	}
 	if c.lost != nil { // a new table would hide the loss from the next run
 		c.earnings = c.dir.LastRun().Earnings
-		c.Notices.Decide("%s is missing, so these grades by hand no longer count: %s. Put it back before you upload, or create an empty file of that name to start again", path, strings.Join(c.lost, "; "))
+		c.Notices.Decide("%s is missing, so these grades by hand no longer count: %s. There is no upload until you put it back, or create an empty file of that name to start again", path, strings.Join(c.lost, "; "))
 		return c.GiveByHand(nil)
 	}
+	stripped := c.removeStripped(marks)
 	file := HandFile{Path: path, Marks: marks}
 	if err := c.GiveByHand([]HandFile{file}); err != nil {
 		return err
 	}
 	c.questionOvertakenLines()
+	c.questionStripped(path, stripped)
+	c.questionUnusualGrades()
 	listed := slices.DeleteFunc(slices.Clone(c.Reports), func(r verdict.Report) bool { return c.Book.Roster != nil && r.From.Who.ID == "" })
 	data, err := report.Class{Reports: append(listed, c.linesForMarks()...), Marks: slices.Concat(c.marks, file.Marks)}.Extend(old)
 	if err == nil && strings.HasSuffix(path, ".xlsx") && len(old) == 0 {

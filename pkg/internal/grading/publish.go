@@ -59,7 +59,9 @@ func (c *Class) Publish(ctx context.Context, root string) (Summary, error) {
 		c.files[f.Path] = f.Data
 	}
 	for _, f := range pages.Archives {
-		c.files[classUploads+"/"+f.Path] = f.Data
+		if !c.holdsUploads() {
+			c.files[classUploads+"/"+f.Path] = f.Data
+		}
 	}
 	return s, c.dir.Publish(c.files, c.Reports, c.earnings, c.lost)
 }

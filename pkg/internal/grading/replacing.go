@@ -70,6 +70,7 @@ func (c *Class) questionOvertakenLines() {
 				now.Replaced = old.Points
 			}
 			if now.Points > max(line.points, now.Replaced) {
+				c.question(r.Student, r.Exercise)
 				c.Notices.Decide("%s: the work in %s now earns %s points, but a line by hand gives %s: clear the line's points, or change its comment to keep them",
 					cmp.Or(r.From.Who.String(), r.Student), now.Number, rules.Number(now.Points), rules.Number(line.points))
 			}

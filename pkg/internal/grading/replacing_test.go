@@ -64,6 +64,7 @@ func TestATeamsLineDoesNotHideBetterWork(t *testing.T) {
 	s := newSchool(t, true)
 	s.write("course.yaml", courseText+"teams: {red: [Bo Birch, Dev Dogwood]}\n")
 	s.downloadWork()
+	s.downloadTable()
 	s.byHand("red,00c,5\n")
 	s.expect("10|5|9|5")
 	s.resubmit(10)

@@ -235,14 +235,21 @@ func (s *school) enter(number int, grade string) {
 	}
 }
 
-// upload imports the only upload without any safeguard, and returns the platform's grades.
+// upload imports the upload, if there is one, without any safeguard, and returns the platform's grades.
 func (s *school) upload() string {
 	s.Helper()
 	files := s.find("out/upload/*.csv")
-	if len(files) != 1 {
+	if len(files) > 1 {
 		s.Fatalf("the uploads are %q", files)
 	}
-	rows := s.rows(files[0])
+	for _, name := range files {
+		s.importRows(s.rows(name))
+	}
+	return strings.Join(convert.All(s.pupils, func(p pupil) string { return s.grades[p.number] }), "|")
+}
+
+func (s *school) importRows(rows [][]string) {
+	s.Helper()
 	header, id, column := "Identifier,Full name,Email address,Grade,Last modified (grade)", 0, 3
 	if s.canvas {
 		header, id, column = "Student,ID,SIS Login ID,Section,Lab 00c (901)", 1, 4
@@ -255,7 +262,6 @@ func (s *school) upload() string {
 			s.enter(number-7000, row[column])
 		}
 	}
-	return strings.Join(convert.All(s.pupils, func(p pupil) string { return s.grades[p.number] }), "|")
 }
 
 func (s *school) expectUpload(grades string) {

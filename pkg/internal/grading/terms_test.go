@@ -74,7 +74,7 @@ func (m term) happen(week int) {
 }
 
 func (m term) give(p pupil, points float64) {
-	m.given[p.number], m.lines[p.number] = points, fmt.Sprintf("%s,00c,%v\n", p.email, points)
+	m.given[p.number], m.lines[p.number] = points, fmt.Sprintf("%s,00c,%v points\n", p.email, points)
 	m.byHand(strings.Join(slices.Sorted(maps.Values(m.lines)), ""))
 }
 

@@ -1,12 +1,9 @@
 package grading
 
 import (
-	"bytes"
 	"cmp"
 	"fmt"
-	"io"
 	"math"
-	"path/filepath"
 	"slices"
 	"strings"
 
@@ -19,169 +16,170 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/system/convert"
 )
 
-// writeUploads fills one table for each of Moodle's assignments and for each gradebook.
+// writeUploads writes a table for each of the platform's assignments that has grades to import.
 func (c *Class) writeUploads() error {
+	if c.holdsUploads() {
+		return nil
+	}
 	record, err := c.dir.Uploads(c.present)
 	if err != nil {
 		return err
 	}
-	best := verdict.Best(c.Reports)
+	u := uploader{Class: c, record: record, grades: verdict.Best(c.Reports)}
+	u.readGrades()
 	for _, a := range c.Book.Assignments() {
-		own := slices.DeleteFunc(slices.Clone(best), func(r verdict.Report) bool { return !slices.Contains(a.Exercises, r.Exercise) })
-		u := upload{Class: c, record: record, kind: "worksheet", grades: own}
-		u.write("moodle-"+strings.Join(convert.All(a.Exercises, folder.Number), "-"), a.Sheet, a.Rivals)
+		u.writeAll("worksheet", append([]gradebook.Sheet{a.Sheet}, a.Rivals...), func(e string) bool { return slices.Contains(a.Exercises, e) })
+		u.inMoodle = append(u.inMoodle, a.Exercises...)
 	}
-	for _, exports := range c.gradebooks() {
-		u, latest := upload{Class: c, record: record, kind: "gradebook", grades: best}, exports[0]
-		u.write("filled-"+strings.TrimSuffix(filepath.Base(latest.Path), filepath.Ext(latest.Path)), latest, exports[1:])
+	if c.hasGradebook() {
+		u.writeAll("gradebook", c.exports(), func(string) bool { return true })
 	}
 	return record.Save()
 }
 
-// upload is the making of one file for the platform.
-type upload struct {
+// uploader has what all uploads of a run share. Its maps are indexed by student and exercise.
+type uploader struct {
 	*Class
-	record *folder.Uploads
-	kind   string           // see [folder.Place]
-	grades []verdict.Report // one for each student and exercise
+	record   *folder.Uploads
+	grades   []verdict.Report // one for each student and exercise
+	inMoodle []string         // the exercises that have a worksheet
 
-	origin folder.Place // has the fields that all places in this upload share
-	// overdue collects the grades that an earlier run has written, and that a later download lacks.
-	overdue *overdue
-	// byHand has the grades with points by hand, by student and exercise number. The value is true
-	// if the student's own line replaces the grade.
+	entries map[[2]string]rules.Entry
+	// unrecorded has the last run's grades if that run kept no record of uploads.
+	unrecorded map[[2]string]rules.Entry
+	// byHand has the grades with points by hand. The value is true if the student's own line replaces the grade.
 	byHand map[[2]string]bool
 }
 
-func (u upload) gradesByHand() map[[2]string]bool {
-	byHand := map[[2]string]bool{}
+func (u *uploader) readGrades() {
+	u.entries, u.byHand = map[[2]string]rules.Entry{}, map[[2]string]bool{}
 	for _, r := range u.grades {
+		key := [2]string{r.Student, r.Exercise}
+		u.entries[key] = r.Entry()
+		if own := u.Material.Find(r.Exercise); own != nil && own.Problem != nil { // not even its maximum is known
+			u.entries[key] = rules.Entry{State: rules.Unknown}
+		}
 		if r.ByHand {
-			byHand[[2]string{r.Student, folder.Number(r.Exercise)}] = false
+			u.byHand[key] = false
 		}
 	}
 	for _, m := range asRules(u.marks) {
-		byHand[[2]string{m.Name, folder.Number(m.Exercise)}] = !m.Relative
+		u.byHand[[2]string{m.Name, m.Exercise}] = !m.Relative
 	}
-	return byHand
+	if u.record.IsNew {
+		last, _ := u.dir.LastRun().Follow(u.present)
+		u.unrecorded = last.Entries()
+	}
 }
 
-// isByHand reports whether points by hand affect a grade, and whether the student's own lines decide all of it.
-func (u upload) isByHand(p folder.Place) (partly, wholly bool) {
-	wholly = true
-	for _, number := range p.Exercises {
-		replaced, given := u.byHand[[2]string{p.Student, number}]
-		partly, wholly = partly || given, wholly && replaced
-	}
-	return partly, wholly
+// upload is the making of the file for one assignment.
+type upload struct {
+	*uploader
+	*roster.Assignment        // from the latest table that has it
+	source             string // that table's path
+	columns            []roster.Column
+	rows               []row
+	overdue            overdue
+}
+
+// row has a student's cell in the latest table that lists the student, and in those that may be as recent.
+type row struct {
+	folder.Place
+	id        string // on the platform
+	downloads []shown
 }
 
 // shown is a grade as one download shows it.
 type shown struct {
-	text, path string
-	missed     bool // the download seems outdated, so the text is from the record
-	download   folder.Download
+	roster.Cell
+	path     string
+	download folder.Download
+	decimals int
+	grade    string // the stored one, in normal form
+	missed   bool   // the download seems outdated, so the grade is from the record
 }
 
-// write fills a platform's table. Any of its rivals may have the later grade of a student. A table
-// that cannot be filled does not hold up the others.
-func (u upload) write(name string, sheet gradebook.Sheet, rivals []gradebook.Sheet) {
-	if len(u.grades) == 0 {
-		return
-	}
-	sheets := append([]gradebook.Sheet{sheet}, rivals...)
-	ages := convert.All(sheets, describeDownload)
-	u.origin = folder.Place{Table: u.kind, Seen: ages[0].Seen, Run: formatDate(u.request.Now)}
-	fingerprints := convert.All(ages, func(d folder.Download) string { return d.Fingerprint })
-	u.origin.Downloads = slices.Compact(fingerprints) // the course file may name a worksheet that is also in the inbox
-	u.byHand, u.overdue = u.gradesByHand(), &overdue{names: map[string][]string{}}
-	path := classUploads + "/" + name + ".csv"
-	for n := 2; u.files[path] != nil; n++ {
-		path = fmt.Sprintf("%s/%s-%d.csv", classUploads, name, n)
-	}
-	entries := map[[2]string]rules.Entry{}
-	for _, r := range u.grades {
-		entry := r.Entry()
-		if own := u.Material.Find(r.Exercise); own != nil && own.Problem != nil { // not even its maximum is known
-			entry = rules.Entry{State: rules.Unknown}
-		}
-		entries[[2]string{r.Student, r.Exercise}] = entry
-	}
-	if u.record.IsNew { // earlier releases kept no record, but their last grades are known
-		last, _ := u.dir.LastRun().Follow(u.present)
-		u.visit(sheet, last.Entries(), func(p folder.Place, cell rules.Cell) { u.record.Add(p, cell.New, folder.Written) })
-	}
-	downloads := map[string][]shown{}
-	for i, s := range sheets {
-		u.visit(s, entries, func(p folder.Place, cell rules.Cell) {
-			downloads[fmt.Sprint(p)] = append(downloads[fmt.Sprint(p)], shown{text: cell.Old, path: s.Path, download: ages[i]})
-		})
-	}
-	var data bytes.Buffer
-	notices, err := u.fill(&data, sheet, entries, func(p folder.Place, cell rules.Cell) string { return u.choose(p, cell, downloads[fmt.Sprint(p)]) })
-	if err != nil {
-		u.Notices.Decide("%s gives no upload file: %v", sheet.Path, err)
-		return
-	}
-	u.files[path] = data.Bytes()
-	u.overdue.report(&u.Notices, folder.Out+"/"+path)
-	if _, absent := u.rows(sheet.List); absent != nil {
-		u.Notices.Decide("%s has no row for %s, so %s lacks their grades: download it again, unless they belong to another section; take those who have left off the class list", sheet.Path, strings.Join(absent, ", "), path)
-	}
-	for _, notice := range notices {
-		u.Notices.Add(rules.Notice{Text: path + ": " + notice.Text, Decision: notice.Decision})
-	}
-}
-
-// visit calls see for each cell that fill would write.
-func (u upload) visit(sheet gradebook.Sheet, entries map[[2]string]rules.Entry, see func(folder.Place, rules.Cell)) {
-	_, _ = u.fill(io.Discard, sheet, entries, func(p folder.Place, cell rules.Cell) string { // write reports the problems of the latest table
-		see(p, cell)
-		return cell.Old
-	})
-}
-
-// fill writes a table with entries, which are given by student and exercise. The rows of other
-// people stay as they are.
-func (u upload) fill(w io.Writer, sheet gradebook.Sheet, entries map[[2]string]rules.Entry, choose func(folder.Place, rules.Cell) string) (rules.Notices, error) {
+// writeAll writes the uploads of some exercises, given the platform's tables with the latest first.
+func (u *uploader) writeAll(kind string, sheets []gradebook.Sheet, isWanted func(exercise string) bool) {
 	var columns []roster.Column
 	for _, e := range u.Book.Class.Exercises {
-		if slices.ContainsFunc(u.grades, func(r verdict.Report) bool { return r.Exercise == e.Name }) {
+		if isWanted(e.Name) && slices.ContainsFunc(u.grades, func(r verdict.Report) bool { return r.Exercise == e.Name }) {
 			columns = append(columns, roster.Column{Exercise: e.Name, Most: e.Max()})
 		}
 	}
-	places, _ := u.rows(sheet.List)
-	entry := func(student, column int) rules.Entry {
-		if p, ok := places[sheet.List.Students[student].ID]; ok {
-			return entries[[2]string{p.Student, columns[column].Exercise}]
+	ages := convert.All(sheets, describeDownload)
+	var uploads []*upload
+	var unexported, absent []string
+	for c, column := range columns {
+		assignments := convert.All(sheets, func(s gradebook.Sheet) *roster.Assignment { return s.List.Assignment(columns, c) })
+		for i, a := range assignments {
+			if a != nil && uploadOf(uploads, a) == nil {
+				uploads = append(uploads, &upload{uploader: u, Assignment: a, source: sheets[i].Path, columns: columns})
+			}
 		}
-		return rules.Entry{State: rules.Unknown}
+		for _, r := range u.grades {
+			if r.Exercise != column.Exercise {
+				continue
+			}
+			found, a := u.findRow(r, sheets, assignments, ages)
+			switch isStranger := u.Book.Roster != nil && r.From.Who.ID == ""; {
+			case a != nil:
+				found.Table = kind
+				uploadOf(uploads, a).add(found, isStranger)
+			case r.Submission == "" && !r.ByHand, r.Excused, isStranger, slices.Contains(u.inMoodle, r.Exercise):
+			case cmp.Or(assignments...) == nil:
+				unexported = append(unexported, folder.Number(r.Exercise))
+			case !slices.Contains(absent, found.Name):
+				absent = append(absent, found.Name)
+			}
+		}
 	}
-	return sheet.List.Upload(w, columns, entry, func(cell rules.Cell) string {
-		p, ok := places[sheet.List.Students[cell.Student].ID]
-		if !ok {
-			return cell.Old
+	uploads = slices.DeleteFunc(uploads, func(one *upload) bool { return one.rows == nil })
+	for _, one := range uploads {
+		name := one.Platform() + "-" + strings.Join(one.numbers(), "-")
+		if slices.ContainsFunc(uploads, func(other *upload) bool { return other != one && slices.Equal(other.Exercises, one.Exercises) }) {
+			name += "-" + one.ID
 		}
-		p.Exercises = convert.All(cell.Exercises, folder.Number)
-		return choose(p, cell)
-	})
+		one.write(classUploads + "/" + name + ".csv")
+	}
+	if unexported != nil {
+		u.Notices.Decide("there is no upload for %s, because no export of the gradebook has such an assignment: put the exercise's number into the assignment's name, export the gradebook, and save it in %s/gradebooks/",
+			strings.Join(slices.Compact(unexported), ", "), folder.In)
+	}
+	if absent != nil {
+		u.Notices.Decide("the upload lacks grades of %s, because no %s has a row for them and their assignment (the latest is %s): download one that has, or take those who have left off the class list",
+			strings.Join(absent, ", "), kind, sheets[0].Path)
+	}
 }
 
-// rows returns our students by their IDs in a table, and the names of those who have work or
-// points but no row.
-func (u upload) rows(list *roster.List) (places map[string]folder.Place, absent []string) {
-	places = map[string]folder.Place{}
-	for _, r := range u.grades {
-		name := cmp.Or(r.From.Who.String(), r.Student)
-		if s, ok := rowOf(r, u.Book.Class.List, list); ok {
-			p := u.origin
-			p.Student, p.Name = r.Student, name
-			places[s.ID] = p
-		} else if isStranger := u.Book.Roster != nil && r.From.Who.ID == ""; (r.Submission != "" || r.ByHand) && !r.Excused && !isStranger && !slices.Contains(absent, name) {
-			absent = append(absent, name)
-		}
+func uploadOf(uploads []*upload, a *roster.Assignment) *upload {
+	if i := slices.IndexFunc(uploads, func(u *upload) bool { return u.ID == a.ID }); i >= 0 {
+		return uploads[i]
 	}
-	return places, absent
+	return nil
+}
+
+// findRow returns the row for a report, and its assignment. That is nil if no table has both the
+// student and the exercise. The slices have an element for each table.
+func (u *uploader) findRow(r verdict.Report, sheets []gradebook.Sheet, assignments []*roster.Assignment, ages []folder.Download) (found row, latest *roster.Assignment) {
+	found.Place = folder.Place{Student: r.Student, Name: cmp.Or(r.From.Who.String(), r.Student), Run: formatDate(u.request.Now)}
+	var first gradebook.Sheet
+	for i, a := range assignments {
+		if a == nil || latest != nil && (a.ID != latest.ID || sheets[i].List.Worksheet() == nil && compareExports(sheets[i], first) != 0) {
+			continue
+		}
+		s, isListed := rowOf(r, u.Book.Class.List, sheets[i].List)
+		if !isListed || slices.Contains(found.Downloads, ages[i].Fingerprint) {
+			continue
+		}
+		if latest == nil {
+			latest, first = a, sheets[i]
+			found.id, found.Seen = s.ID, ages[i].Seen
+		}
+		found.Downloads = append(found.Downloads, ages[i].Fingerprint)
+		found.downloads = append(found.downloads, shown{Cell: a.Cell(s), path: sheets[i].Path, download: ages[i], decimals: a.Decimals})
+	}
+	return found, latest
 }
 
 func rowOf(r verdict.Report, roster, list *roster.List) (roster.Student, bool) {
@@ -194,48 +192,116 @@ func rowOf(r verdict.Report, roster, list *roster.List) (roster.Student, bool) {
 	return list.Named(r.Student)
 }
 
-// choose returns the text of a cell. It replaces only an empty cell, a grade that we wrote, or an
-// accepted grade for which there are new points by hand.
-func (u upload) choose(p folder.Place, cell rules.Cell, downloads []shown) string {
-	latest := slices.MaxFunc(downloads, func(a, b shown) int {
-		return cmp.Compare(u.record.Recency(p, folder.Normal(a.text)), u.record.Recency(p, folder.Normal(b.text)))
-	})
-	if missed, seen := u.record.Missed(p, folder.Normal(latest.text)); missed != "" {
-		if strings.Contains(cell.Old+cell.New, ",") {
-			missed = strings.Replace(missed, ".", ",", 1)
-		}
-		latest.text, latest.missed, p.Seen, downloads = missed, true, seen, nil
+// add adds a row once. Somebody who is not on the class list takes no row from a student who is.
+func (u *upload) add(r row, isStranger bool) {
+	r.Exercises = u.numbers()
+	switch i := slices.IndexFunc(u.rows, func(other row) bool { return other.id == r.id }); {
+	case i < 0:
+		u.rows = append(u.rows, r)
+	case !isStranger:
+		u.rows[i] = r
 	}
-	theirs := folder.Normal(latest.text)
+}
+
+func (u *upload) numbers() []string { return convert.All(u.Exercises, folder.Number) }
+
+// write writes the file, unless the platform has all grades. A table that cannot take them does not hold up the others.
+func (u *upload) write(path string) {
+	if u.Problem != nil {
+		u.Notices.Decide("%s gives no upload file: %v", u.source, u.Problem)
+		return
+	}
+	exercises := strings.Join(u.numbers(), " and ")
+	if u.IsHidden() {
+		u.Notices.Decide("%s has N/A for everybody in %s, so Canvas would import no grade: turn off anonymous grading or post the grades, assign it to the class, and download the gradebook and the submissions again", u.source, exercises)
+		return
+	}
+	var cells []roster.Cell
+	var notices rules.Notices
+	for _, r := range u.rows {
+		gradeFrom := func(entries map[[2]string]rules.Entry, notices *rules.Notices) roster.Grade {
+			return u.Grade(r.Name, func(c int) rules.Entry { return entries[[2]string{r.Student, u.columns[c].Exercise}] }, notices)
+		}
+		u.record.Add(r.Place, gradeFrom(u.unrecorded, new(rules.Notices)).Text, folder.Written)
+		switch ours := gradeFrom(u.entries, &notices); {
+		case slices.ContainsFunc(u.Exercises, func(e string) bool { return u.isInQuestion(r.Student, e) }):
+		case !r.downloads[0].IsClosed():
+			if cell := u.choose(r, ours); cell.Text != "" {
+				cells = append(cells, cell)
+			}
+		case ours.State == rules.Earned:
+			u.Notices.Decide("%s, %s: %s has N/A, so the upload has no grade: assign it to the student and export the gradebook again, or excuse the student", r.Name, exercises, r.downloads[0].path)
+		}
+	}
+	if cells != nil {
+		u.files[path] = u.Upload(cells, &notices)
+	}
+	u.reportOverdue(path)
+	for _, notice := range notices {
+		u.Notices.Add(rules.Notice{Text: path + ": " + notice.Text, Decision: notice.Decision})
+	}
+}
+
+// isByHand reports whether points by hand affect a grade, and whether the student's own lines decide all of it.
+func (u *upload) isByHand(student string) (partly, wholly bool) {
+	wholly = true
+	for _, exercise := range u.Exercises {
+		replaced, given := u.byHand[[2]string{student, exercise}]
+		partly, wholly = partly || given, wholly && replaced
+	}
+	return partly, wholly
+}
+
+// choose returns a student's cell with the grade to write, which is empty if there is none. It
+// replaces only an empty cell, a grade that we wrote, or an accepted grade for which there are new
+// points by hand.
+func (u *upload) choose(r row, ours roster.Grade) roster.Cell {
+	p, downloads := r.Place, r.downloads
+	for i, d := range downloads {
+		if !d.IsClosed() {
+			downloads[i].grade = u.record.Stored(p, folder.Normal(d.Text), d.decimals, formatDate(d.Graded))
+		}
+	}
+	latest := slices.MaxFunc(downloads, func(a, b shown) int { return cmp.Compare(u.record.Recency(p, a.grade), u.record.Recency(p, b.grade)) })
+	if missed, seen := u.record.Missed(p, latest.grade); missed != "" {
+		latest.grade, latest.missed, p.Seen, downloads = missed, true, seen, nil
+	}
+	theirs, cell := latest.grade, latest.Cell
+	cell.Text = ""
 	isForeign := theirs != "" && !slices.Contains(u.record.Ours(p), theirs)
 	isAccepted := u.record.Is(p, theirs, folder.Accepted)
-	partlyByHand, whollyByHand := u.isByHand(p)
-	switch same := agrees(theirs, cell); {
-	case same && isForeign && (partlyByHand || isAccepted || u.record.Is(p, theirs, folder.Kept)):
-		u.record.Add(p, theirs, folder.Accepted)
-	case same:
-		u.record.Add(p, theirs, folder.Written)
-		u.record.Add(p, theirs, folder.Arrived)
+	partlyByHand, whollyByHand := u.isByHand(p.Student)
+	switch {
+	case agrees(theirs, ours):
+		if isForeign && (partlyByHand || isAccepted || u.record.Is(p, theirs, folder.Kept)) {
+			u.record.Add(p, theirs, folder.Accepted)
+		} else {
+			u.record.Add(p, theirs, folder.Written)
+			u.record.Add(p, theirs, folder.Arrived)
+		}
+		if u.record.MayHaveChanged(p, theirs, latest.download) {
+			u.record.Add(p, theirs, folder.Written)
+			cell.Text = ours.Text
+		}
 	case !isForeign, isAccepted && whollyByHand:
-		if ours := u.replace(p, cell, theirs); ours != "" {
+		if cell.Text = u.replace(p, ours, theirs); cell.Text != "" {
 			u.checkArrival(p, theirs, downloads)
-			return ours
 		}
 	default:
-		u.keep(p, cell, latest, downloads)
+		u.keep(p, ours, latest, downloads)
 	}
-	return latest.text
+	return cell
 }
 
 // replace returns our grade for a cell that may be overwritten, or "" if there is none to write.
-func (u upload) replace(p folder.Place, cell rules.Cell, theirs string) string {
+func (u *upload) replace(p folder.Place, ours roster.Grade, theirs string) string {
 	u.record.Add(p, theirs, folder.Arrived)
-	if n, _ := table.Number(theirs); cell.State == rules.Missing && n > 0 && !u.record.IsReplaceable(p, theirs) {
-		cell.New = "" // a download may have been removed by mistake
+	if n, _ := table.Number(theirs); ours.State == rules.Missing && n > 0 && !u.record.IsReplaceable(p, theirs) {
+		ours.Text = "" // a download may have been removed by mistake
 	}
-	if cell.New != "" {
-		u.record.Add(p, cell.New, folder.Written)
-		return cell.New
+	if ours.Text != "" {
+		u.record.Add(p, ours.Text, folder.Written)
+		return ours.Text
 	}
 	if theirs != "" {
 		advice := map[rules.State]string{
@@ -243,33 +309,33 @@ func (u upload) replace(p folder.Place, cell rules.Cell, theirs string) string {
 			rules.Missing: "this run has no work of the student: put the file back, or give 0 by hand",
 			rules.Pending: "there is no grade yet: remove it on the platform",
 			rules.Excused: "the student is excused: remove it on the platform, and download the table again",
-		}[cell.State]
+		}[ours.State]
 		text := fmt.Sprintf("%s, %s: the platform keeps the earlier %s, although %s", p.Name, strings.Join(p.Exercises, " and "), theirs, advice)
 		// An own exercise has one decision for all the grades that it makes unknown.
 		isOwn := slices.ContainsFunc(p.Exercises, func(number string) bool { return u.Material.Find(number) != nil })
-		isDecided := cell.State == rules.Pending || cell.State == rules.Unknown && isOwn
+		isDecided := ours.State == rules.Pending || ours.State == rules.Unknown && isOwn
 		u.Notices.Add(rules.Notice{Text: text, Decision: !isDecided})
-	} else if cell.State == rules.Excused {
+	} else if ours.State == rules.Excused {
 		u.Notices.Note("%s is excused from %s, so the upload has no grade: if the platform already has one, remove it there", p.Name, strings.Join(p.Exercises, " and "))
 	}
 	return ""
 }
 
 // agrees reports whether the platform has our grade, as nearly as points with two decimals allow.
-func agrees(theirs string, cell rules.Cell) bool {
+func agrees(theirs string, ours roster.Grade) bool {
 	a, isNumber := table.Number(theirs)
-	if b, ok := table.Number(cell.New); ok && isNumber {
-		return math.Abs(a-b) <= 0.00501*cell.Scale
+	if b, ok := table.Number(ours.Text); ok && isNumber {
+		return math.Abs(a-b) <= 0.00501*ours.Scale
 	}
-	return cell.State == rules.Excused && theirs == rules.ExcusedText
+	return ours.State == rules.Excused && theirs == rules.ExcusedText
 }
 
 // keep records a grade that somebody else has entered, and asks for a decision.
-func (u upload) keep(p folder.Place, cell rules.Cell, latest shown, downloads []shown) {
-	theirs := folder.Normal(latest.text)
+func (u *upload) keep(p folder.Place, ours roster.Grade, latest shown, downloads []shown) {
+	theirs := latest.grade
 	var rivalry string
 	for _, other := range downloads {
-		text := folder.Normal(other.text)
+		text := other.grade
 		if text != theirs && u.record.Recency(p, text) == math.MaxInt {
 			u.record.Add(p, text, folder.Kept)
 		}
@@ -280,7 +346,7 @@ func (u upload) keep(p folder.Place, cell rules.Cell, latest shown, downloads []
 	u.record.Add(p, theirs, folder.Kept)
 	points := "the points"
 	if n, ok := table.Number(theirs); ok {
-		points = rules.Number(n / cell.Scale)
+		points = rules.Number(n / ours.Scale)
 	} else if theirs == rules.ExcusedText {
 		points = theirs
 	}
@@ -291,6 +357,6 @@ func (u upload) keep(p folder.Place, cell rules.Cell, latest shown, downloads []
 	if latest.missed {
 		source = fmt.Sprintf("according to %s; %s does not show it and seems outdated, so download it again", folder.UploadsFile, latest.path)
 	}
-	u.Notices.Decide("%s, %s: the platform has %s (%s), which Faultline did not write, so the upload keeps it; Faultline would give %s. To accept it, enter %s under points in %s; to overwrite it, change %s to %s in its last line of %s%s",
-		p.Name, strings.Join(p.Exercises, " and "), theirs, source, cmp.Or(cell.New, "no grade"), points, u.request.Course.ByHand.Text, folder.Kept, folder.Replaceable, folder.UploadsFile, rivalry)
+	u.Notices.Decide("%s, %s: the platform has %s (%s), which Faultline did not write, so the upload leaves it alone; Faultline would give %s. To accept it, enter %s under points in %s; to overwrite it, change %s to %s in its last line of %s%s",
+		p.Name, strings.Join(p.Exercises, " and "), theirs, source, cmp.Or(ours.Text, "no grade"), points, u.request.Course.ByHand.Text, folder.Kept, folder.Replaceable, folder.UploadsFile, rivalry)
 }

@@ -15,8 +15,8 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 )
 
-// lastRunFile lies beside Out, because decisions depend on it and Out may be deleted. No grade
-// depends on it. Commit 4a4bc7aa and earlier ones kept it in Out.
+// lastRunFile lies beside Out, because decisions depend on it and Out may be deleted. It
+// changes no grade's number. Commit 4a4bc7aa and earlier ones kept it in Out.
 const lastRunFile = ".last-run.json"
 
 // LastRun is what the previous run wrote.
@@ -36,6 +36,8 @@ type Earning struct {
 	Line string `json:",omitempty"`
 	// Replaced is what the work earned when that line was written.
 	Replaced float64 `json:",omitempty"`
+	// Stripped is the number in a line that does not count, because it may have lost its sign.
+	Stripped float64 `json:",omitempty"`
 }
 
 // ByHand describes the grades that the table of points by hand gave when it was last read.

@@ -1,6 +1,7 @@
 package folder
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -89,11 +90,11 @@ const unit = " points"
 
 // Normal returns a grade in one spelling. It returns "" for a placeholder, such as "Needs Grading".
 func Normal(cell string) string {
-	if n, ok := table.Number(cell); ok {
+	if n, ok := table.Decimal(cell); ok {
 		return rules.Number(n)
 	}
 	switch table.Fold(cell) {
-	case "ex", "exempt", "na":
+	case "ex", "exempt":
 		return rules.ExcusedText
 	case "", "needsgrading", "inprogress":
 		return ""
@@ -146,6 +147,38 @@ func (u *Uploads) ourLines(p Place) (lines []upload) {
 		}
 	}
 	return lines
+}
+
+// Stored returns the grade that the platform has, given a cell that is rounded to some decimals
+// and the time at which it was last changed. That is the recorded grade that would be displayed
+// so, or else the cell's own.
+func (u *Uploads) Stored(p Place, shown string, decimals int, graded string) (stored string) {
+	isShown := func(line upload) bool {
+		n, isNumber := table.Decimal(line.grade)
+		unit := math.Pow10(-decimals)
+		return isNumber && rules.Number(math.Round(n/unit+1e-9)*unit) == shown
+	}
+	last := u.lastSeen(p)
+	if isShown(last) {
+		stored = last.grade
+	}
+	for _, line := range u.ourLines(p) {
+		wasImported := line.Run != "" && last.Run <= line.Run && line.Run <= graded
+		if isShown(line) && (stored == "" || wasImported) {
+			stored = line.grade
+		}
+	}
+	return cmp.Or(stored, shown)
+}
+
+// MayHaveChanged reports whether an upload may have replaced the grade that a download shows.
+func (u *Uploads) MayHaveChanged(p Place, shown string, d Download) bool {
+	lines := u.ourLines(p)
+	if !slices.ContainsFunc(lines, func(line upload) bool { return line.status == Written && line.grade != shown }) {
+		return false
+	}
+	last := lines[len(lines)-1]
+	return last.grade != shown || !d.isAfter(last)
 }
 
 // IsOverdue reports whether a download that shows a grade, or an empty cell, was made after a run

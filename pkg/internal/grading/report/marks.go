@@ -25,6 +25,9 @@ type Mark struct {
 	// Relative reports that the points, which may be negative, are added to those that
 	// would count otherwise.
 	Relative bool
+	// HasUnit reports that the points are written as in "5 points", so that no spreadsheet can
+	// have dropped a sign.
+	HasUnit bool
 	// Excused reports that the line has EX for its points, which are then 0.
 	Excused bool
 	// Name is the student's name, if the table has a column for it.

@@ -187,7 +187,8 @@ func (t markTable) mark(row int, exercises []*exercise.Exercise) (Mark, error) {
 		m.Points = new(int)
 		return m, nil
 	}
-	base, signed, err := parsePoints(points)
+	m.HasUnit = unit.MatchString(points)
+	base, signed, err := parsePoints(unit.ReplaceAllString(points, "$1"))
 	if _, isWritten := rules.WrittenFor(m.Exercise); isWritten && err != nil {
 		return m, fmt.Errorf("points are %q: write only the number of points that this written answer earns", points)
 	}
@@ -202,6 +203,8 @@ func (t markTable) mark(row int, exercises []*exercise.Exercise) (Mark, error) {
 	*m.Points, m.Fraction = split(base + extra)
 	return m, err
 }
+
+var unit = regexp.MustCompile(`(?i)(\d)\s*points?$`)
 
 // columnNamed returns the full name of an exercise, or the name for the questions on its code or for its written answer.
 func columnNamed(name string, exercises []*exercise.Exercise) (string, error) {

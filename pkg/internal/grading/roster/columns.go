@@ -1,6 +1,7 @@
 package roster
 
 import (
+	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -24,33 +25,67 @@ func numberOf(c Column) string {
 	return number
 }
 
-// columnOf returns the table's column for an exercise, or -1, and the exercises that
-// are summed in that column.
-func (f *filling) columnOf(c int) (at int, summed []int, err error) {
-	titles := f.table.Rows[f.table.Header]
-	at = -1
-	for i, title := range titles {
-		named := f.exercisesIn(title)
+// assignmentOf returns the table's column for one of the exercises, or nil. It skips the columns
+// that also name an exercise which is not among them, and returns their titles.
+func (l *List) assignmentOf(columns []Column, c int) (a *Assignment, skipped []string) {
+	titles := l.table.Rows[l.table.Header]
+	for at, title := range titles {
+		named := exercisesIn(title, columns)
 		switch {
 		case !slices.Contains(named, c) || notPoints.MatchString(title):
-		case f.canvas && !canvasAssignment.MatchString(strings.TrimSpace(title)) && f.possibleIn(i) == "":
-		case f.canvas && fold(f.possibleIn(i)) == "readonly":
+		case l.canvas && !canvasAssignment.MatchString(strings.TrimSpace(title)) && l.possibleIn(at) == "":
+		case l.canvas && strings.HasPrefix(l.possibleIn(at), "("): // "(read only)" in any language
 		case slices.Contains(named, -1):
-			f.notices.Note("the column %q is left as it is, because it also names an exercise that was not graded", title)
-		case at < 0 || len(named) < len(summed):
-			at, summed, err = i, named, nil
-		case len(named) == len(summed):
-			err = fmt.Errorf("the columns %q and %q both name %s: rename or remove the one that should not get the points", titles[at], title, numberOf(f.columns[c]))
+			skipped = append(skipped, title)
+		case a == nil || len(named) < len(a.summed):
+			a = l.assignmentAt(at, title, columns, named)
+			a.most, a.Problem = l.maximumOf(at)
+		case len(named) == len(a.summed):
+			a.Problem = fmt.Errorf("the columns %q and %q both name %s: rename or remove the one that should not get the points", a.title, title, numberOf(columns[c]))
 		}
 	}
-	return at, summed, err
+	return a, skipped
+}
+
+// gradeColumn returns the only column from which Moodle imports points.
+func (l *List) gradeColumn(columns []Column) *Assignment {
+	var all []int
+	for c := range columns {
+		all = append(all, c)
+	}
+	t, row := l.table, l.rows[0]
+	a := l.assignmentAt(-1, "", columns, all)
+	a.isCapped = true
+	switch a.most, _ = table.Decimal(t.cell(row, most)); {
+	case t.columns[grade] == nil:
+		a.Problem = errors.New("the worksheet has no column Grade: download it from Moodle again, in English or German")
+		return a
+	case t.columns[most] == nil:
+		a.Problem = errors.New("the worksheet has no column Maximum grade, so the assignment is graded on a scale or not at all: set its grade type to Point, and download the worksheet again")
+	case a.most == 0:
+		a.Problem = fmt.Errorf("line %d of the worksheet: the maximum grade is %q, so the points cannot be scaled to it: write a number such as 100", t.Lines[row], t.cell(row, most))
+	}
+	a.at = t.columns[grade][0]
+	a.title = t.Rows[t.Header][a.at]
+	a.Decimals = decimalsOf(t.cell(row, most))
+	for _, row := range l.rows { // a spreadsheet drops the maximum's zeros
+		a.Decimals = max(a.Decimals, decimalsOf(t.cell(row, grade)))
+	}
+	return a
+}
+
+func decimalsOf(number string) int {
+	if mark := strings.LastIndexAny(number, ".,"); mark >= 0 {
+		return len(number) - mark - 1
+	}
+	return 0
 }
 
 // exercisesIn returns the indexes of the exercises that a title names, with -1 for
 // any that is not among the columns.
-func (f *filling) exercisesIn(title string) (named []int) {
+func exercisesIn(title string, columns []Column) (named []int) {
 	for _, word := range notAlphanum.Split(strings.ToLower(title), -1) {
-		c := slices.IndexFunc(f.columns, func(c Column) bool { return numberOf(c) == word })
+		c := slices.IndexFunc(columns, func(c Column) bool { return numberOf(c) == word })
 		if (c >= 0 || exerciseNumber.MatchString(word)) && !slices.Contains(named, c) {
 			named = append(named, c)
 		}
@@ -65,16 +100,16 @@ var statedMaximum = regexp.MustCompile(`(?i)\[Total Pts: *([\d.,]+)|MaxPoints: *
 var notScores = regexp.MustCompile(`\[Total Pts: *[\d.,]+ (Percentage|Letter|Text|Complete/Incomplete)\]`)
 
 // maximumOf returns the points that a column of the table is worth, or 0 if it does not say.
-func (f *filling) maximumOf(at int) (float64, error) {
-	title := f.out[f.table.Header][at]
+func (l *List) maximumOf(at int) (float64, error) {
+	title := l.table.Rows[l.table.Header][at]
 	if m := notScores.FindStringSubmatch(title); m != nil {
 		return 0, fmt.Errorf("the column %q does not hold points: set its primary display in Blackboard to Score, and download the table again", title)
 	}
-	text := f.possibleIn(at)
+	text, parse := l.possibleIn(at), table.Decimal
 	if m := statedMaximum.FindStringSubmatch(title); m != nil && text == "" {
-		text = firstOf(m[1:])
+		text, parse = firstOf(m[1:]), table.Number
 	}
-	limit, ok := table.Number(text)
+	limit, ok := parse(text)
 	if text != "" && !ok {
 		return 0, fmt.Errorf("the Points Possible of %q are %q, so the points cannot be scaled to them: write a number such as 100", title, text)
 	}
@@ -82,9 +117,9 @@ func (f *filling) maximumOf(at int) (float64, error) {
 }
 
 // possibleIn returns a column's cell in Canvas's row of maximum points, or "".
-func (f *filling) possibleIn(column int) string {
-	if f.possible < 0 {
+func (l *List) possibleIn(column int) string {
+	if !l.canvas {
 		return ""
 	}
-	return f.table.Cell(f.possible, column)
+	return l.table.Cell(l.table.pointsPossible(), column)
 }

@@ -30,6 +30,7 @@ type List struct {
 	worksheet      []Entry // for each student, if the list is a grading worksheet
 	groups         map[string][]int
 	moodle, canvas bool
+	testStudents   []string // their numbers in Canvas
 }
 
 // ReadList reads a list as learning platforms and spreadsheets save it: an Excel
@@ -46,8 +47,7 @@ func ReadList(data []byte) (*List, error) {
 	if !slices.ContainsFunc([]kind{id, name, first, last, email}, func(k kind) bool { return t.columns[k] != nil }) {
 		return nil, errors.New("no column is called name, email or id: write such names into its first line")
 	}
-	l := &List{table: t, Guessed: t.Guessed, known: map[string]int{}, canvas: t.pointsPossible() >= 0,
-		moodle: t.columns[most] != nil || t.columns[changeable] != nil || t.columns[handedIn] != nil}
+	l := &List{table: t, Guessed: t.Guessed, known: map[string]int{}, canvas: t.pointsPossible() >= 0, moodle: t.isMoodle()}
 	if t.Warning != "" {
 		l.warn("%s", t.Warning)
 	}
@@ -70,8 +70,18 @@ func (l *List) warn(format string, args ...any) {
 	}
 }
 
-// notPeople are lines that are about no student, the first three in Canvas' list.
-var notPeople = []string{"pointspossible", "studenttest", "teststudent", "total", "sum", "summe", "average"}
+var (
+	// notPeople are the folded names of lines that are about no student.
+	notPeople = []string{"pointspossible", "total", "sum", "summe", "average"}
+	// testNames are those of the account with which an instructor tries Canvas's Student View.
+	testNames = []string{"studenttest", "teststudent"}
+)
+
+// IsTestStudent reports whether a number in Canvas is that of its test student, who is not among
+// the Students. The number may follow a name, as in "studenttest_4999".
+func (l *List) IsTestStudent(id string) bool {
+	return l != nil && slices.Contains(l.testStudents, id[strings.LastIndex(id, "_")+1:])
+}
 
 // add reads the student in a row, if there is one. ByID has the indexes of those so far.
 func (l *List) add(row int, byID map[string]int) {
@@ -88,7 +98,11 @@ func (l *List) add(row int, byID map[string]int) {
 		}
 	}
 	s.ID = firstOf(append(ids, s.Email, s.String()))
-	if fold(s.ID+s.String()) == "" || slices.Contains(notPeople, fold(firstOf([]string{s.Last + s.First, s.Email, s.ID}))) {
+	switch called := fold(firstOf([]string{s.Last + s.First, s.Email, s.ID})); {
+	case slices.Contains(testNames, called):
+		l.testStudents = append(l.testStudents, s.ID)
+		return
+	case fold(s.ID+s.String()) == "", slices.Contains(notPeople, called):
 		return
 	}
 	s.HandedIn = dates.Exact(t.cell(row, handedIn))
@@ -102,18 +116,27 @@ func (l *List) add(row int, byID map[string]int) {
 	byID[s.ID] = len(l.Students)
 	login, _, _ := strings.Cut(s.Email, "@")
 	keys := append([]string{s.ID, s.Email, login, s.First + s.Last, s.Last + s.First}, ids...)
-	for i, id := range ids {
+	for _, id := range ids {
 		keys = append(keys, numericKey(id))
-		// A platform names files after its own number, which is the first ID.
-		number, platform := digits.FindString(id), l.moodle || l.canvas
-		if platform && i == 0 || !platform && number == id {
-			keys = append(keys, "#"+number)
+		if !l.moodle && !l.canvas && digits.FindString(id) == id {
+			keys = append(keys, "#"+id)
 		}
+	}
+	if number := l.numberIn(row); number != "" {
+		keys = append(keys, "#"+number)
 	}
 	for _, key := range keys {
 		l.know(key, len(l.Students))
 	}
 	l.Students, l.rows = append(l.Students, s), append(l.rows, row)
+}
+
+// numberIn returns the number after which the platform names the files of a row's student, or "".
+func (l *List) numberIn(row int) string {
+	if !l.table.isNumbered {
+		return ""
+	}
+	return digits.FindString(strings.TrimSuffix(l.table.Cell(row, l.table.columns[id][0]), ".0"))
 }
 
 // digits are a platform's number of a student: 12345, or Participant 12345.

@@ -56,11 +56,12 @@ func TestTimesOfGradingAreWrittenForStrtotime(t *testing.T) {
 		if err != nil || !strings.HasSuffix(whole, ",80,100,"+want+"\n") {
 			t.Errorf("%q: %v\n%s", text, err, whole)
 		}
-		var upload bytes.Buffer
-		entry := func(int, int) rules.Entry { return rules.Entry{State: rules.Earned, Points: 80} }
-		notices, err := l.Upload(&upload, []Column{{"04b-lamport-clock", 100}}, entry, func(c rules.Cell) string { return c.New })
-		if err != nil || !strings.HasSuffix(upload.String(), ",80,"+want+"\n") {
-			t.Errorf("%q: %v\n%s", text, err, &upload)
+		var notices rules.Notices
+		a := l.Assignment([]Column{{"04b-lamport-clock", 100}}, 0)
+		cell := a.Cell(l.Students[0])
+		cell.Text = "80"
+		if upload := string(a.Upload([]Cell{cell}, &notices)); !strings.HasSuffix(upload, "\nTeilnehmer/in1,A,80,"+want+"\n") {
+			t.Errorf("%q gives\n%s", text, upload)
 		}
 		if isAmbiguous := text == "3/11/2026 9:10"; isAmbiguous != (len(notices) == 1) {
 			t.Errorf("%q gives the notices %q", text, notices)

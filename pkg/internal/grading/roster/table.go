@@ -11,6 +11,8 @@ import (
 type sheet struct {
 	table.Table
 	columns map[kind][]int
+	// isNumbered reports that the first column of IDs has the numbers by which a platform names files.
+	isNumbered bool
 }
 
 // kind is what a column says.
@@ -75,7 +77,45 @@ func readSheet(data []byte) (sheet, error) {
 			t.UseNumbers(i)
 		}
 	}
-	return sheet{t, meanings(t.Rows[t.Header])}, nil
+	s := sheet{Table: t, columns: meanings(t.Rows[t.Header])}
+	s.followPlatform()
+	return s, nil
+}
+
+// followPlatform corrects the columns whose titles or places a platform fixes.
+func (t *sheet) followPlatform() {
+	isCanvas := t.pointsPossible() >= 0
+	if !isCanvas && !t.isMoodle() {
+		return
+	}
+	titles := t.Rows[t.Header]
+	if section := t.section(); isCanvas && section >= 0 {
+		// Custom columns follow the section. They may have any title, and can add only logins and addresses.
+		all := t.columns
+		t.columns = meanings(titles[:section])
+		t.columns[id], t.columns[email] = all[id], all[email]
+	}
+	number := slices.IndexFunc(titles, func(title string) bool {
+		return fold(title) == "id" || !isCanvas && strings.HasPrefix(fold(title), "identifi") // also in French and Spanish
+	})
+	if t.isNumbered = number >= 0; t.isNumbered {
+		others := slices.DeleteFunc(t.columns[id], func(at int) bool { return at == number })
+		t.columns[id] = append([]int{number}, others...)
+	}
+}
+
+func (t sheet) isMoodle() bool {
+	return t.columns[most] != nil || t.columns[changeable] != nil || t.columns[handedIn] != nil
+}
+
+// section returns the last of the columns with which Canvas identifies a student, or -1.
+func (t sheet) section() int {
+	titles := t.Rows[t.Header]
+	at := slices.IndexFunc(titles, func(title string) bool { return fold(title) == "section" })
+	if before := meanings(titles[:max(at, 0)]); before[name] == nil && before[last] == nil {
+		return -1 // somebody has rearranged the columns
+	}
+	return at
 }
 
 // meanings says which columns a row of names names, whatever their order. Where

@@ -43,7 +43,7 @@ func (f *filling) fillTotal() {
 func (f *filling) entryIn(student, at int) rules.Entry {
 	cell := table.Table{Rows: f.out}.Cell(f.rows[student], at)
 	exercises, graded := f.filled[at]
-	sum, _ := f.sum(student, exercises)
+	sum, _ := sumOf(f.columns, exercises, f.entries(student))
 	switch points, ok := table.Number(cell); {
 	case excused.MatchString(cell):
 		return rules.Entry{}

@@ -30,15 +30,3 @@ type Entry struct {
 func (e Entry) Plus(other Entry) Entry {
 	return Entry{max(e.State, other.State), e.Points + other.Points}
 }
-
-// Cell is the place of a grade in a platform's table.
-type Cell struct {
-	// Student is an index into the table's students.
-	Student   int
-	Exercises []string
-	State     State
-	// Old is what the table has. New is the grade as the platform takes it, or "" if there is none.
-	Old, New string
-	// Scale is what one of our points is worth on the platform.
-	Scale float64
-}

@@ -45,11 +45,25 @@ var (
 	decimal = regexp.MustCompile(`^(\d{1,9}([.,]\d*)?|[.,]\d+)$`)
 	// thousand matches numbers such as 1,250, whose separator has two readings.
 	thousand = regexp.MustCompile(`^[1-9][.,]\d{3}$`)
+	// grouped matches numbers such as 1,250.00, as Canvas writes them.
+	grouped = regexp.MustCompile(`^\d{1,3}(,\d{3}\.|\.\d{3},)\d\d$`)
 )
 
 // Number parses an unsigned number with a decimal point or a decimal comma.
 func Number(text string) (float64, bool) {
-	if !decimal.MatchString(text) || thousand.MatchString(text) {
+	if thousand.MatchString(text) {
+		return 0, false
+	}
+	return Decimal(text)
+}
+
+// Decimal is [Number] for a platform's cell, in which the last point or comma is always the
+// decimal mark.
+func Decimal(text string) (float64, bool) {
+	if grouped.MatchString(text) {
+		text = text[:len(text)-7] + text[len(text)-6:]
+	}
+	if !decimal.MatchString(text) {
 		return 0, false
 	}
 	n, err := strconv.ParseFloat(strings.Replace(text, ",", ".", 1), 64)
