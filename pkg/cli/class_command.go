@@ -25,8 +25,9 @@ func newClass() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "class FOLDER",
 		Short: "Set up a class in a folder, and update its hand-out and grades",
-		Long: `Class keeps a whole class in one folder. For a new folder, it writes a course
-file and a sample class to try. After that, each run grades what the folder has:
+		Long: `Class keeps a whole class in one folder, outside the clone. For a new folder, it
+writes a course file and a sample class to try. After that, each run grades what
+the folder has:
 
   course.yaml   the exercises, dates, extensions and teams
   roster.csv    your class list
@@ -69,14 +70,18 @@ func runClass(cmd *cobra.Command, dir folder.Folder, plan string) error {
 		return err
 	case path != "" && cmd.Flags().Changed("plan"):
 		return fmt.Errorf("--plan is for a new folder: change the exercises in %s instead", path)
+	case path == "" && inClone:
+		return fmt.Errorf("%s is inside the clone, from where its secret and grades could be published: give a folder outside it, such as %s", dir, filepath.Join(filepath.Dir(h.Root), "autumn"))
 	case path == "":
-		err = createClass(cmd.OutOrStdout(), h, dir, plan)
+		return createClass(cmd.OutOrStdout(), h, dir, plan)
 	}
-	if err == nil && inClone {
-		err = dir.Hide()
-	}
-	if err != nil || path == "" {
+	if err := dir.Prepare(); err != nil {
 		return err
+	}
+	if inClone {
+		if err := dir.Hide(); err != nil {
+			return err
+		}
 	}
 	return updateClass(cmd, h, dir, path)
 }
@@ -84,8 +89,7 @@ func runClass(cmd *cobra.Command, dir folder.Folder, plan string) error {
 // liesInClone refuses a place among Faultline's own files, from where a class's secret and
 // grades could be handed out or published.
 func liesInClone(h setup.Home, dir folder.Folder) (bool, error) {
-	path, _ := filepath.Abs(dir.Path()) // findHome has reported a missing working directory
-	inside, err := filepath.Rel(folder.Absolute(h.Root), folder.Absolute(filepath.Join(folder.Absolute(filepath.Dir(path)), filepath.Base(path))))
+	inside, err := filepath.Rel(folder.Absolute(h.Root), folder.Absolute(dir.Path()))
 	if err != nil || !filepath.IsLocal(inside) {
 		return false, nil
 	}

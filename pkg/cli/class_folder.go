@@ -30,6 +30,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
 	"github.com/faultline-go/faultline/pkg/internal/source/bundle"
 	"github.com/faultline-go/faultline/pkg/internal/system/convert"
+	"github.com/faultline-go/faultline/pkg/internal/system/scratch"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
@@ -115,12 +116,12 @@ func (c classFolder) write(ctx context.Context, dir string) (result handOutResul
 	if err := needCurrentProgram(c.root); err != nil {
 		return result, err
 	}
-	scratch, err := os.MkdirTemp("", "faultline-handout-*")
+	temp, err := scratch.Dir("", "faultline-handout")
 	if err != nil {
 		return result, err
 	}
-	defer os.RemoveAll(scratch)
-	fresh := filepath.Join(scratch, "class")
+	defer os.RemoveAll(temp)
+	fresh := filepath.Join(temp, "class")
 	if result, err = c.build(ctx, fresh, dir); ctx.Err() != nil {
 		return result, fmt.Errorf("interrupted; %s was not written", dir)
 	} else if err != nil {

@@ -22,6 +22,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/library/protocols"
 	"github.com/faultline-go/faultline/pkg/internal/network/localcluster"
 	"github.com/faultline-go/faultline/pkg/internal/source/gorelease"
+	"github.com/faultline-go/faultline/pkg/internal/system/scratch"
 	"github.com/faultline-go/faultline/pkg/internal/text/terminal"
 	"github.com/faultline-go/faultline/pkg/internal/text/terminal/editor"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -105,7 +106,7 @@ func clusterOfPackage(cmd *cobra.Command, path string, isDir bool) error {
 	if words := strings.Fields(string(out)); len(words) == 0 || words[0] != "main" || !slices.Contains(words, realnetPackage) {
 		return fmt.Errorf("%s does not start a cluster: it needs a main function that calls realnet.Main(newNode, realnet.Options{})", path)
 	}
-	temp, err := os.MkdirTemp("", "faultline-node-")
+	temp, err := scratch.Dir("", "faultline-node")
 	if err != nil {
 		return err
 	}

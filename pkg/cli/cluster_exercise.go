@@ -21,6 +21,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
 	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
+	"github.com/faultline-go/faultline/pkg/internal/system/scratch"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
@@ -46,7 +47,7 @@ func clusterOfExercise(cmd *cobra.Command, args []string, role string, protocolN
 	if nodes = cmp.Or(nodes, max(works[0].Cluster.Servers, len(works))); nodes < len(works) && len(works) > 1 {
 		return fmt.Errorf("--nodes %d is too low for %d notebooks: raise --nodes, or leave it out", nodes, len(works))
 	}
-	temp, err := os.MkdirTemp("", "faultline-node-")
+	temp, err := scratch.Dir("", "faultline-node")
 	if err != nil {
 		return err
 	}

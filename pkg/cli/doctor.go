@@ -19,6 +19,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
+	"github.com/faultline-go/faultline/pkg/internal/system/scratch"
 	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/program"
 	"github.com/faultline-go/faultline/pkg/lab/setup"
@@ -95,7 +96,7 @@ const trialNotebook = `{"cells": [{"cell_type": "code", "execution_count": null,
 "metadata": {"kernelspec": {"display_name": "Go", "language": "go", "name": "gonb"}}, "nbformat": 4, "nbformat_minor": 5}`
 
 func tryCell(ctx context.Context, h setup.Home) error {
-	dir, err := os.MkdirTemp("", "faultline-doctor-")
+	dir, err := scratch.Dir("", "faultline-doctor")
 	if err != nil {
 		return fmt.Errorf("temporary files cannot be created: free some disk space, or set TMPDIR to another folder (%w)", err)
 	}

@@ -1,23 +1,21 @@
 package cli
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"io"
-	"os"
-	"os/signal"
 	"syscall"
 
 	"github.com/spf13/cobra"
 
+	"github.com/faultline-go/faultline/pkg/internal/system/process"
 	"github.com/faultline-go/faultline/pkg/internal/text/terminal"
 )
 
 // runCommand runs root with the given arguments until it ends or is interrupted. It removes
 // escape sequences from the output, and leaves it to the caller to print the error.
 func runCommand(root *cobra.Command, args []string, stdout, stderr io.Writer) error {
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	ctx, stop := process.Interruptible()
 	defer stop()
 	root.SilenceUsage, root.SilenceErrors = true, true
 	root.SetArgs(args)

@@ -12,6 +12,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/experiment"
 	"github.com/faultline-go/faultline/pkg/internal/source/bundle"
 	"github.com/faultline-go/faultline/pkg/internal/system/convert"
+	"github.com/faultline-go/faultline/pkg/internal/system/scratch"
 	"github.com/faultline-go/faultline/pkg/internal/system/shard"
 )
 
@@ -37,7 +38,7 @@ func (f *runFlags) record(cmd *cobra.Command, job experiment.Job, path string) (
 
 // printShard writes the runs of a shard to standard output when all have finished.
 func (f *runFlags) printShard(cmd *cobra.Command, job experiment.Job, bar *bar) error {
-	dir, err := os.MkdirTemp("", "faultline-shard-")
+	dir, err := scratch.Dir("", "faultline-shard")
 	if err != nil {
 		return err
 	}

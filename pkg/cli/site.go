@@ -15,6 +15,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/grading/material"
 	"github.com/faultline-go/faultline/pkg/internal/site"
+	"github.com/faultline-go/faultline/pkg/internal/system/scratch"
 	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
@@ -94,12 +95,12 @@ It also writes the lessons and the students' manual as plain pages, and the tour
 
 // buildSite is [site.Build] with the class's own lessons.
 func buildSite(ctx context.Context, h setup.Home, own material.Material, dir string, class site.Class, out io.Writer) (site.Size, error) {
-	scratch, err := os.MkdirTemp("", "faultline-lessons-*")
+	temp, err := scratch.Dir("", "faultline-lessons")
 	if err != nil {
 		return site.Size{}, err
 	}
-	defer os.RemoveAll(scratch)
-	lessons, notes, err := own.Stage(h.Course(), scratch)
+	defer os.RemoveAll(temp)
+	lessons, notes, err := own.Stage(h.Course(), temp)
 	if err != nil {
 		return site.Size{}, err
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
 	"github.com/faultline-go/faultline/pkg/internal/source/bundle"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
+	"github.com/faultline-go/faultline/pkg/internal/system/scratch"
 )
 
 // install unpacks the program's own sources into root, unless they are there already.
@@ -49,7 +50,7 @@ func install(ctx context.Context, root string, out io.Writer) error {
 
 // unpack writes the program's sources into root in the form that a class gets.
 func unpack(ctx context.Context, root string) error {
-	raw, err := os.MkdirTemp(filepath.Dir(root), ".unpack-*")
+	raw, err := scratch.Dir(filepath.Dir(root), ".unpack")
 	if err != nil {
 		return err
 	}

@@ -6,14 +6,12 @@
 package main
 
 import (
-	"context"
 	"errors"
 	"flag"
 	"io"
 	"os"
-	"os/signal"
-	"syscall"
 
+	"github.com/faultline-go/faultline/pkg/internal/system/process"
 	"github.com/faultline-go/faultline/pkg/internal/text/terminal"
 	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
@@ -41,7 +39,7 @@ func run(args []string, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	ctx, stop := process.Interruptible()
 	defer stop()
 	return lab.Run(ctx, h, out)
 }

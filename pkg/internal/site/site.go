@@ -21,6 +21,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
 	"github.com/faultline-go/faultline/pkg/internal/site/reader"
 	"github.com/faultline-go/faultline/pkg/internal/source/bundle"
+	"github.com/faultline-go/faultline/pkg/internal/system/scratch"
 	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
@@ -72,7 +73,7 @@ func Build(ctx context.Context, h setup.Home, dir string, class Class, out io.Wr
 }
 
 func writeLite(ctx context.Context, h setup.Home, dir string, class Class, list *handout.List, pako []byte, out io.Writer) error {
-	from, err := os.MkdirTemp("", "faultline-site-*")
+	from, err := scratch.Dir("", "faultline-site")
 	if err != nil {
 		return err
 	}

@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/system/atomicfile"
+	"github.com/faultline-go/faultline/pkg/internal/system/scratch"
 )
 
 // pinnedFile is one file of a JavaScript library.
@@ -74,7 +75,7 @@ func (h Home) downloadPinned(ctx context.Context, pinned []pinnedFile, cache str
 	if err := os.MkdirAll(cache, 0o755); err != nil {
 		return h.writable(err)
 	}
-	dir, err := os.MkdirTemp(cache, "download-*")
+	dir, err := scratch.Dir(cache, "download")
 	if err != nil {
 		return h.writable(err)
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/source/gorelease"
+	"github.com/faultline-go/faultline/pkg/internal/system/scratch"
 )
 
 //go:embed gradescope/setup.sh
@@ -25,7 +26,7 @@ var runScript string
 // that grading works. The options are further ones of grade, such as --secret. None
 // of it is for students. It counts with the points that e has.
 func Gradescope(ctx context.Context, w io.Writer, root string, e *exercise.Exercise, options ...string) error {
-	dir, err := os.MkdirTemp("", "faultline-gradescope-")
+	dir, err := scratch.Dir("", "faultline-gradescope")
 	if err != nil {
 		return err
 	}

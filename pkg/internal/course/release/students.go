@@ -15,6 +15,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/course/handout"
 	"github.com/faultline-go/faultline/pkg/internal/source/bundle"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
+	"github.com/faultline-go/faultline/pkg/internal/system/scratch"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
@@ -69,7 +70,7 @@ func Fill(root, dir string, write func(temp string) error) error {
 	if err := os.MkdirAll(filepath.Dir(dir), 0o755); err != nil {
 		return fmt.Errorf("%s cannot be made: %w", dir, err)
 	}
-	temp, err := os.MkdirTemp(filepath.Dir(dir), ".students-*")
+	temp, err := scratch.Dir(filepath.Dir(dir), ".students")
 	if err != nil {
 		return fmt.Errorf("%s cannot be made: %w", dir, err)
 	}

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/system/atomicfile"
+	"github.com/faultline-go/faultline/pkg/internal/system/scratch"
 )
 
 // Folder is the path of a class's folder.
@@ -52,6 +53,27 @@ func (f Folder) One(names ...string) (path string, err error) {
 		path = f.Path(name)
 	}
 	return path, nil
+}
+
+// Prepare refuses a folder in which a run could not write its results, and removes what a killed
+// run has left.
+func (f Folder) Prepare() error {
+	for _, dir := range []string{f.Path(), f.Path(Out)} {
+		probe, err := scratch.Dir(dir, ".probe")
+		if err == nil {
+			err = os.Remove(probe)
+		}
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return fmt.Errorf("results cannot be written in %s (%w): make it a writable folder, or work in a copy of the class", dir, errors.Unwrap(err))
+		}
+	}
+	scratch.Sweep(f.Path())
+	return filepath.WalkDir(f.Path(Out), func(path string, entry fs.DirEntry, err error) error {
+		if err == nil && entry.IsDir() {
+			scratch.Sweep(path)
+		}
+		return nil // a folder that cannot be read keeps its leftovers
+	})
 }
 
 // Hide keeps git from tracking the folder, unless it already has rules for git.
@@ -102,6 +124,9 @@ func Absolute(path string) string {
 	path, _ = filepath.Abs(path) // it fails only without a working directory, which every command reports
 	if real, err := filepath.EvalSymlinks(path); err == nil {
 		return real
+	}
+	if parent := filepath.Dir(path); parent != path {
+		return filepath.Join(Absolute(parent), filepath.Base(path))
 	}
 	return path
 }

@@ -23,6 +23,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/course/update"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/internal/source/gorelease"
+	"github.com/faultline-go/faultline/pkg/internal/system/scratch"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
@@ -134,7 +135,7 @@ func writeAll(dir string, sets ...map[string][]byte) error {
 
 // gate grades the solution and the stub like any submission, in the runs that students see and in those of the secret.
 func (o *Own) gate(ctx context.Context, root, secret string) error {
-	dir, err := os.MkdirTemp("", "faultline-gate-*")
+	dir, err := scratch.Dir("", "faultline-gate")
 	if err != nil {
 		return err
 	}

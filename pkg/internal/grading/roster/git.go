@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/system/git"
+	"github.com/faultline-go/faultline/pkg/internal/system/scratch"
 )
 
 var commit = regexp.MustCompile(`^[0-9a-f]{40}$`)
@@ -108,7 +109,7 @@ func readObjects(clone string, limit int64, args ...string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	own, err := os.MkdirTemp("", "faultline-git-")
+	own, err := scratch.Dir("", "faultline-git")
 	if err != nil {
 		return nil, err
 	}

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/source/gorelease"
+	"github.com/faultline-go/faultline/pkg/internal/system/scratch"
 	"github.com/faultline-go/faultline/pkg/internal/system/watchdog"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines/instrument"
 	"github.com/faultline-go/faultline/pkg/lab/program"
@@ -97,7 +98,7 @@ func (w *Workshop) Build(ctx context.Context, s Source) ([]byte, error) {
 }
 
 func (w *Workshop) build(ctx context.Context, s Source, types []string, code []byte) ([]byte, error) {
-	dir, err := os.MkdirTemp(w.dir, "build-")
+	dir, err := scratch.Dir(w.dir, "build")
 	if err != nil {
 		return nil, fmt.Errorf("grading needs to write below %s: %w", w.dir, err)
 	}
@@ -123,16 +124,16 @@ func (w *Workshop) build(ctx context.Context, s Source, types []string, code []b
 // into the folder of that name. Each tool that it starts has so much time of a
 // processor.
 func (w *Workshop) run(ctx context.Context, limit, tool time.Duration, dir, results string, args ...string) (said string, err error) {
-	scratch, err := os.MkdirTemp(w.dir, "tmp-")
+	temp, err := scratch.Dir(w.dir, "tmp")
 	if err != nil {
 		return "", err
 	}
-	defer os.RemoveAll(scratch)
+	defer os.RemoveAll(temp)
 	ctx, cancel := context.WithTimeoutCause(ctx, limit, errBuildTime)
 	defer cancel()
 	self, err := os.Executable()
 	if err == nil {
-		self, err = quoteProgram(self, dir, scratch)
+		self, err = quoteProgram(self, dir, temp)
 	}
 	if err != nil {
 		return "", fmt.Errorf("a build needs a process of its own: %w", err)
@@ -143,8 +144,8 @@ func (w *Workshop) run(ctx context.Context, limit, tool time.Duration, dir, resu
 	c.Dir = dir
 	c.Env = []string{
 		"GOOS=wasip1", "GOARCH=wasm", "CGO_ENABLED=0", "GOFLAGS=", "GOENV=off", "GOPROXY=off", "GOSUMDB=off", "GOVCS=*:off",
-		"GOTOOLCHAIN=local", "GOWORK=off", "GOCACHE=" + filepath.Join(scratch, "cache"), "GOCACHEPROG=" + fmt.Sprintf("%s %s cache", self, HelperVerb), helperMark + "=1", warmMark + "=" + w.warm(), newMark + "=" + results, "GOMODCACHE=" + w.mods, "GOTMPDIR=" + scratch, "TMPDIR=" + scratch,
-		"HOME=" + scratch, "PATH=/nowhere", "GOEXPERIMENT=" + guestExperiments[w.release],
+		"GOTOOLCHAIN=local", "GOWORK=off", "GOCACHE=" + filepath.Join(temp, "cache"), "GOCACHEPROG=" + fmt.Sprintf("%s %s cache", self, HelperVerb), helperMark + "=1", warmMark + "=" + w.warm(), newMark + "=" + results, "GOMODCACHE=" + w.mods, "GOTMPDIR=" + temp, "TMPDIR=" + temp,
+		"HOME=" + temp, "PATH=/nowhere", "GOEXPERIMENT=" + guestExperiments[w.release],
 	}
 	output := &capped{}
 	c.Stdout, c.Stderr = output, output
@@ -174,11 +175,11 @@ func (w *Workshop) run(ctx context.Context, limit, tool time.Duration, dir, resu
 
 // quoteProgram returns a program's path as one word for a go command that runs in dir. Go
 // knows no escapes there, so a path with double quotes is replaced by a link in scratch.
-func quoteProgram(path, dir, scratch string) (string, error) {
+func quoteProgram(path, dir, temp string) (string, error) {
 	if !strings.Contains(path, `"`) {
 		return `"` + path + `"`, nil
 	}
-	link := filepath.Join(scratch, "program")
+	link := filepath.Join(temp, "program")
 	if err := os.Symlink(path, link); err != nil {
 		return "", err
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/course/added"
 	"github.com/faultline-go/faultline/pkg/internal/course/secret"
+	"github.com/faultline-go/faultline/pkg/internal/system/scratch"
 	"github.com/faultline-go/faultline/pkg/lab/linked/guest"
 	"github.com/faultline-go/faultline/pkg/nb"
 )
@@ -76,7 +77,7 @@ func Judge(ctx context.Context, j Job) ([]Verdict, error) {
 		j.TotalTime = totalTime
 	}
 	first, left := j.EventTime, j.TotalTime
-	dir, err := os.MkdirTemp("", "faultline-judge-")
+	dir, err := scratch.Dir("", "faultline-judge")
 	if err != nil {
 		return nil, fmt.Errorf("judging needs a temporary folder: %w", err)
 	}

@@ -5,30 +5,22 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/system/scratch"
 )
 
 // Limits of what is kept between gradings.
 const (
 	keptCompiled = 128 << 20 // bytes of machine code
 	keptVerdicts = 64 << 20  // bytes: some ten thousand submissions
-	stale        = time.Hour // no build takes that long
 )
 
-// sweep removes what interrupted builds left, and the machine code that was
+// sweep removes what killed builds and judges left, and the machine code that was
 // not made lately. What cannot be removed stays: it only takes room.
 func (w *Workshop) sweep() {
-	entries, err := os.ReadDir(w.dir)
-	if err != nil {
-		return
-	}
-	for _, e := range entries {
-		scratch := strings.HasPrefix(e.Name(), "build-") || strings.HasPrefix(e.Name(), "tmp-")
-		if info, err := e.Info(); scratch && err == nil && time.Since(info.ModTime()) > stale {
-			os.RemoveAll(filepath.Join(w.dir, e.Name()))
-		}
-	}
+	scratch.Sweep(w.dir)
+	scratch.Sweep("")
 	keepNewest(w.Compiled(), keptCompiled)
 	keepNewest(w.Verdicts(), keptVerdicts)
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/gofrs/flock"
 
 	"github.com/faultline-go/faultline/pkg/internal/source/codehash"
+	"github.com/faultline-go/faultline/pkg/internal/system/scratch"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines/instrument"
 )
 
@@ -29,7 +30,7 @@ func (w *Workshop) Warm(ctx context.Context, packages ...string) error {
 	if w.IsWarm(packages...) {
 		return nil
 	}
-	dir, err := os.MkdirTemp(w.dir, "build-")
+	dir, err := scratch.Dir(w.dir, "build")
 	if err != nil {
 		return fmt.Errorf("grading needs to write below %s: %w", w.dir, err)
 	}

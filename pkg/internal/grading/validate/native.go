@@ -14,6 +14,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
 	"github.com/faultline-go/faultline/pkg/internal/source/gorelease"
+	"github.com/faultline-go/faultline/pkg/internal/system/scratch"
 	"github.com/faultline-go/faultline/pkg/internal/text/wording"
 )
 
@@ -31,7 +32,7 @@ func (t *trial) compile(ctx context.Context, entries []*entry) (*natives, error)
 	if err := os.MkdirAll(parent, 0o755); err != nil {
 		return nil, err
 	}
-	dir, err := os.MkdirTemp(parent, "native-")
+	dir, err := scratch.Dir(parent, "native")
 	if err != nil {
 		return nil, err
 	}

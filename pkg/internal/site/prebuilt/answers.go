@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/system/parallel"
+	"github.com/faultline-go/faultline/pkg/internal/system/scratch"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 	"github.com/faultline-go/faultline/pkg/lab/jupyter"
 	"github.com/faultline-go/faultline/pkg/lab/limit"
@@ -73,7 +74,7 @@ func (c *Cell) answer(ctx context.Context, h setup.Home, tools *toolchain.Toolch
 	if all == nil {
 		return nil, fmt.Errorf("has more than %d combinations of choices", mostAnswers)
 	}
-	dir, err := os.MkdirTemp(h.Dir(), "answering-*")
+	dir, err := scratch.Dir(h.Dir(), "answering")
 	if err != nil {
 		return nil, fmt.Errorf("cannot be built: %w", err)
 	}

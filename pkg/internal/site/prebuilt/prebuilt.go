@@ -16,6 +16,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/source/gorelease"
 	"github.com/faultline-go/faultline/pkg/internal/system/parallel"
+	"github.com/faultline-go/faultline/pkg/internal/system/scratch"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/frontend"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 	"github.com/faultline-go/faultline/pkg/lab/jupyter"
@@ -66,7 +67,7 @@ func Build(ctx context.Context, h setup.Home, cells []*Cell) ([]Program, error) 
 	if units == nil {
 		return nil, nil
 	}
-	dir, err := os.MkdirTemp("", "faultline-prebuilt-*")
+	dir, err := scratch.Dir("", "faultline-prebuilt")
 	if err != nil {
 		return nil, err
 	}

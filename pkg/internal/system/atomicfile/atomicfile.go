@@ -10,6 +10,8 @@ import (
 	"path/filepath"
 	"runtime"
 	"syscall"
+
+	"github.com/faultline-go/faultline/pkg/internal/system/scratch"
 )
 
 // Target returns the file that a symbolic link leads to, and any other path as it is.
@@ -33,7 +35,7 @@ type File struct {
 // Create starts a replacement for the file at path, whose folder must exist. The old file
 // is unchanged until Commit. The caller must call Commit or Discard.
 func Create(path string) (*File, error) {
-	temp, err := os.CreateTemp(filepath.Dir(path), ".new-*")
+	temp, err := scratch.File(filepath.Dir(path), ".new")
 	if err != nil {
 		return nil, err
 	}

@@ -13,10 +13,8 @@ import (
 // The system call proc_info is what libproc's functions call. Calling it directly needs no C
 // compiler. The numbers are from XNU's sys/proc_info.h and sys/resource.h.
 const (
-	callListPIDs = 1 // PROC_INFO_CALL_LISTPIDS
-	byParent     = 6 // PROC_PPID_ONLY
-	callRusage   = 9 // PROC_INFO_CALL_PIDRUSAGE
-	rusageV1     = 1 // RUSAGE_INFO_V1
+	callRusage = 9 // PROC_INFO_CALL_PIDRUSAGE
+	rusageV1   = 1 // RUSAGE_INFO_V1
 )
 
 // rusageInfo is struct rusage_info_v1. Its times are in ticks of Mach's clock.
@@ -56,21 +54,6 @@ func Sample(pid int) (Usage, error) {
 func MachineMemory() int64 {
 	size, _ := unix.SysctlUint64("hw.memsize")
 	return int64(size)
-}
-
-// children returns the children of a process, at most 1,024 of them.
-func children(pid int) (pids []int) {
-	var list [1024]int32
-	size, _, errno := syscall.Syscall6(syscall.SYS_PROC_INFO, callListPIDs, byParent, uintptr(pid), 0, uintptr(unsafe.Pointer(&list)), unsafe.Sizeof(list))
-	if errno != 0 {
-		return nil
-	}
-	for _, child := range list[:size/unsafe.Sizeof(list[0])] {
-		if child > 0 {
-			pids = append(pids, int(child))
-		}
-	}
-	return pids
 }
 
 // dieOnSIGXCPU restores the signal's default action, which os/signal cannot do.

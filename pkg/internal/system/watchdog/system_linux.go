@@ -76,20 +76,6 @@ func size(text []byte, name string) int64 {
 	return 0
 }
 
-// children returns the children of a process. Linux lists them by the thread that started them.
-func children(pid int) (pids []int) {
-	threads, _ := os.ReadDir(fmt.Sprintf("/proc/%d/task", pid)) // The process may have ended.
-	for _, thread := range threads {
-		list, _ := os.ReadFile(fmt.Sprintf("/proc/%d/task/%s/children", pid, thread.Name()))
-		for word := range strings.FieldsSeq(string(list)) {
-			if child, err := strconv.Atoi(word); err == nil {
-				pids = append(pids, child)
-			}
-		}
-	}
-	return pids
-}
-
 // dieOnSIGXCPU restores the signal's default action, which os/signal cannot do.
 func dieOnSIGXCPU() {
 	var defaultAction [8]uint64 // a struct sigaction of zeros

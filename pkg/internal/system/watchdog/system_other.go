@@ -15,5 +15,3 @@ func (Limits) Ulimit() string { return "" }
 
 // LimitSelf always fails on this system.
 func (Limits) LimitSelf() error { return errors.ErrUnsupported }
-
-func children(int) []int { return nil }

@@ -14,6 +14,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/system/process"
 )
 
 // Usage is what a process has used.
@@ -103,7 +105,7 @@ func (l Limits) enforce(pid int) error {
 		return nil // It has ended.
 	}
 	var below error
-	for _, child := range children(pid) {
+	for _, child := range process.Children(pid) {
 		below = cmp.Or(below, l.enforce(child))
 	}
 	reason := l.Check(usage)
@@ -115,10 +117,10 @@ func (l Limits) enforce(pid int) error {
 
 // kill reports whether the process got the signal.
 func kill(pid int) bool {
-	process, err := os.FindProcess(pid)
+	p, err := os.FindProcess(pid)
 	if err != nil {
 		return false
 	}
-	defer process.Release()
-	return process.Kill() == nil
+	defer p.Release()
+	return p.Kill() == nil
 }
