@@ -66,14 +66,14 @@ func burn(limit time.Duration) {
 	}
 }
 
-type process struct {
+type subject struct {
 	*exec.Cmd
 	in  io.Closer
 	out *bufio.Reader
 }
 
 // start runs a shell script in which $0 is this program with the role.
-func start(t *testing.T, role, script string, args ...string) process {
+func start(t *testing.T, role, script string, args ...string) subject {
 	t.Helper()
 	cmd := exec.CommandContext(t.Context(), "/bin/sh", append([]string{"-c", script, os.Args[0]}, args...)...)
 	cmd.Env = append(os.Environ(), roleVariable+"="+role)
@@ -83,17 +83,17 @@ func start(t *testing.T, role, script string, args ...string) process {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = cmd.Wait() })
-	return process{cmd, in, bufio.NewReader(out)}
+	return subject{cmd, in, bufio.NewReader(out)}
 }
 
-func (p process) awaitReady(t *testing.T) {
+func (p subject) awaitReady(t *testing.T) {
 	t.Helper()
 	if _, err := p.out.ReadString('\n'); err != nil {
 		t.Fatal(err)
 	}
 }
 
-func (p process) signal() syscall.Signal { return p.ProcessState.Sys().(syscall.WaitStatus).Signal() }
+func (p subject) signal() syscall.Signal { return p.ProcessState.Sys().(syscall.WaitStatus).Signal() }
 
 // The samples have the right units, and agree with what the system reports after the exit.
 func TestSample(t *testing.T) {
