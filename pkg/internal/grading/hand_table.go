@@ -27,8 +27,8 @@ func (c *Class) applyTable() error {
 		c.Notices.Decide("%s is missing, so these grades by hand no longer count: %s. There is no upload until you put it back, or create an empty file of that name to start again", path, strings.Join(c.lost, "; "))
 		return c.GiveByHand(nil)
 	}
-	stripped := c.removeStripped(marks)
 	file := HandFile{Path: path, Marks: marks}
+	stripped := c.removeStripped(file)
 	if err := c.GiveByHand([]HandFile{file}); err != nil {
 		return err
 	}

@@ -7,7 +7,6 @@ import (
 	"strconv"
 
 	"github.com/faultline-go/faultline/pkg/internal/grading/folder"
-	"github.com/faultline-go/faultline/pkg/internal/grading/report"
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 )
@@ -23,10 +22,10 @@ type strippedLine struct {
 // removeStripped clears the points of the lines that may have lost a sign, and returns one such
 // line for each student whom it concerns. A number is in doubt if the last run added just that
 // much, or if it is at most a quarter of the maximum and has not counted before.
-func (c *Class) removeStripped(marks report.Marks) (stripped []strippedLine) {
+func (c *Class) removeStripped(file HandFile) (stripped []strippedLine) {
 	adjusted, counted := c.lastLines()
 	checked := verdict.Best(c.checked)
-	for i, m := range marks {
+	for i, m := range file.Marks {
 		if m.Points == nil || m.Relative || m.HasUnit {
 			continue
 		}
@@ -39,9 +38,12 @@ func (c *Class) removeStripped(marks report.Marks) (stripped []strippedLine) {
 			}
 			key := [2]string{r.Student, folder.Number(r.Exercise)}
 			wasAdded := isNear(adjusted[key], points) || isNear(adjusted[key], total)
-			if wasAdded || 4*points <= float64(r.MaxScore) && !isNear(counted[key], total) {
+			switch {
+			case c.mayBeMisplaced(file, m): // the line is not used, and has its own decision
+				c.question(r.Student, r.Exercise)
+			case wasAdded, 4*points <= float64(r.MaxScore) && !isNear(counted[key], total):
 				stripped = append(stripped, strippedLine{r.Student, r.Exercise, m.Line, points})
-				marks[i].Points = nil
+				file.Marks[i].Points = nil
 			}
 		}
 	}

@@ -119,7 +119,7 @@ func (c *Class) lineOf(a gradebook.WrittenAnswer) string {
 // mayBeMisplaced reports whether a line would replace a whole grade by a number that may be meant for its
 // written answer. It then asks about the line.
 func (r *Run) mayBeMisplaced(file HandFile, m report.Mark) bool {
-	if m.Points == nil || m.Relative || m.Comment != "" {
+	if m.Points == nil || m.Relative || m.HasUnit || m.Comment != "" {
 		return false
 	}
 	points := float64(*m.Points) + m.Fraction
