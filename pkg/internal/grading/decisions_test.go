@@ -78,7 +78,7 @@ func TestPointsByHandSettleTheDoubtsAboutAQuiz(t *testing.T) {
 	s.write("in/Ada Alder/00b-graded-quiz.ipynb", strings.ReplaceAll(blank, "**Your answer:** ", "**Your answer:** D"))
 	s.byHand("Ada Alder,00b,+2\n")
 	s.expect("10|7|9|0", "by hand", "times.csv")
-	s.byHand("Ada Alder,00b,20\n")
+	s.byHand("Ada Alder,00b,20 points\n")
 	s.expect("10|7|9|0")
 }
 

@@ -216,6 +216,10 @@ func (u *upload) write(path string) {
 		u.Notices.Decide("%s has N/A for everybody in %s, so Canvas would import no grade: turn off anonymous grading or post the grades, assign it to the class, and download the gradebook and the submissions again", u.source, exercises)
 		return
 	}
+	slices.SortStableFunc(u.rows, func(a, b row) int {
+		x, y := a.downloads[0], b.downloads[0]
+		return cmp.Or(strings.Compare(x.path, y.path), cmp.Compare(x.Student, y.Student))
+	})
 	var cells []roster.Cell
 	var notices rules.Notices
 	for _, r := range u.rows {
@@ -346,7 +350,7 @@ func (u *upload) keep(p folder.Place, ours roster.Grade, latest shown, downloads
 	u.record.Add(p, theirs, folder.Kept)
 	points := "the points"
 	if n, ok := table.Number(theirs); ok {
-		points = rules.Number(n / ours.Scale)
+		points = `"` + rules.Number(n/ours.Scale) + ` points"`
 	} else if theirs == rules.ExcusedText {
 		points = theirs
 	}

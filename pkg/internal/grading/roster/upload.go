@@ -123,16 +123,17 @@ type Cell struct {
 	Text string
 	// Graded is when the grade was last changed, or zero.
 	Graded time.Time
+	// Student is an index into the table's Students.
+	Student int
 
-	list    *List
-	student int
+	list *List
 }
 
 // Cell returns the cell of one of the table's Students.
 func (a *Assignment) Cell(s Student) Cell {
 	l := a.list
 	i := slices.IndexFunc(l.Students, func(other Student) bool { return other.ID == s.ID })
-	return Cell{l.table.Cell(l.rows[i], a.at), dates.Exact(l.table.cell(l.rows[i], gradedAt)), l, i}
+	return Cell{l.table.Cell(l.rows[i], a.at), dates.Exact(l.table.cell(l.rows[i], gradedAt)), i, l}
 }
 
 // notApplicable is what Canvas shows in a cell that takes no grade.
@@ -178,17 +179,17 @@ func (a *Assignment) Upload(cells []Cell, notices *rules.Notices) []byte {
 	}
 	for _, c := range cells {
 		from := c.list.table
-		c.list.warnOfSkipping(c.student, notices)
+		c.list.warnOfSkipping(c.Student, notices)
 		rows = append(rows, convert.All(kept, func(at int) string {
 			switch {
 			case at == a.at:
 				return c.Text
 			case a.list.moodle && t.isNumbered && at == t.columns[id][0]: // the other worksheet may be in another language
-				return digits.ReplaceAllString(a.list.Students[0].ID, "") + c.list.numberIn(c.list.rows[c.student])
+				return digits.ReplaceAllString(a.list.Students[0].ID, "") + c.list.numberIn(c.list.rows[c.Student])
 			case slices.Contains(t.columns[gradedAt], at) && !c.Graded.IsZero():
 				return c.Graded.Local().Format(importedTime)
 			}
-			return guarded(from.Cell(c.list.rows[c.student], slices.Index(from.Rows[from.Header], t.Rows[t.Header][at])))
+			return guarded(from.Cell(c.list.rows[c.Student], slices.Index(from.Rows[from.Header], t.Rows[t.Header][at])))
 		}))
 	}
 	var out bytes.Buffer
