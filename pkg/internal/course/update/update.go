@@ -50,7 +50,7 @@ func (r Result) Print(w io.Writer) {
 		fmt.Fprintf(w, "  %s\n", r.Copied[name])
 	}
 	if len(r.Copied) > 0 {
-		fmt.Fprintf(w, "The bets that fit are also in the new lessons. These are exact copies, so their links to other lessons do not work there. Follow those from the lessons in %s.\n", layout.Lessons)
+		fmt.Fprintf(w, "The copies are exact, so their links to other lessons do not work there. Follow those from the lessons in %s, which keep any of your bets that still fit.\n", layout.Lessons)
 	}
 }
 
