@@ -1,10 +1,10 @@
 #!/bin/bash
-# The grading of a class as a Slurm job array. Submit it from the folder of the course file
-# with `sbatch grade.sbatch`, and then merge the verdicts:
+# The grading of a class as a Slurm job array. Submit it from the class's folder with
+# `sbatch grade.sbatch`. When it has finished, the ordinary run uses its verdicts:
 #
-#	faultline grade submissions --merge verdicts --table --feedback pages > points.csv
+#	faultline class .
 #
-# If a task fails, submit the whole array again: remembered verdicts are not judged twice.
+# If a task fails, that run judges what is missing.
 #SBATCH --job-name=faultline-grade
 #SBATCH --array=1-8
 #SBATCH --cpus-per-task=1
@@ -15,6 +15,4 @@
 #SBATCH --open-mode=append
 set -eu
 export GOMAXPROCS=$SLURM_CPUS_PER_TASK
-mkdir -p verdicts
-# With auto/8, an array of any other size is refused before it can replace a finished shard.
-exec faultline grade submissions --shard auto/8 --out "verdicts/$SLURM_ARRAY_TASK_ID.json"
+exec faultline class . --shard auto/8

@@ -1,8 +1,8 @@
 # The grading of a class as a Kubernetes Indexed Job. The claim faultline-class must allow
-# ReadWriteMany, and hold the folder submissions, the course file and the files that it names.
+# ReadWriteMany, and hold the class's folder.
 # When the Job is complete, run this on the same volume with the same image:
 #
-#   faultline grade submissions --merge verdicts --table --feedback pages > points.csv
+#   faultline class .
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -23,8 +23,8 @@ spec:
           workingDir: /class
           command: [sh, -c]
           args:
-            # For a sweep, put the command of sweep.sbatch here, with auto/8 and this variable.
-            - mkdir -p verdicts && exec faultline grade submissions --shard auto/8 --out "verdicts/$JOB_COMPLETION_INDEX.json"
+            # For a sweep, put the command of sweep.sbatch here, with auto/8 and $JOB_COMPLETION_INDEX.
+            - exec faultline class . --shard auto/8
           resources:
             requests: {cpu: "2", memory: 4Gi}
             limits: {cpu: "2", memory: 4Gi}

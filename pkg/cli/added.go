@@ -11,7 +11,6 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/course"
-	"github.com/faultline-go/faultline/pkg/internal/grading/gradebook"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
@@ -52,18 +51,17 @@ func noteAddedInHandout(w io.Writer) {
 }
 
 // noteAddedInGrades names the added exercises that have reports although nobody asked for them.
-func noteAddedInGrades(w io.Writer, book *gradebook.Book, reports []verdict.Report) {
-	named := slices.Concat(book.Asked, book.Course.Names())
+func noteAddedInGrades(w io.Writer, named []string, reports []verdict.Verdict) {
 	var found []string
 	for _, number := range addedExercises() {
-		if slices.ContainsFunc(reports, func(r verdict.Report) bool {
+		if slices.ContainsFunc(reports, func(r verdict.Verdict) bool {
 			return strings.HasPrefix(r.Exercise, number+"-") && !slices.Contains(named, r.Exercise)
 		}) {
 			found = append(found, number)
 		}
 	}
 	if found != nil {
-		fmt.Fprintf(w, "note: these results and their totals include exercises that earlier versions of Faultline did not have: %s. To choose what counts, give --exercise, or list the exercises in the course file.\n",
+		fmt.Fprintf(w, "note: these results include exercises that earlier versions of Faultline did not have: %s. To choose what counts, give --exercise.\n",
 			strings.Join(found, ", "))
 	}
 }

@@ -22,6 +22,7 @@ import (
 
 func newClass() *cobra.Command {
 	var plan string
+	var part shardFlag
 	cmd := &cobra.Command{
 		Use:   "class FOLDER",
 		Short: "Set up a class in a folder, and update its hand-out and grades",
@@ -31,11 +32,13 @@ the folder has:
 
   course.yaml   the exercises, dates, extensions and teams
   roster.csv    your class list
-  in/           downloads, worksheets, and other work in folders named after students
+  in/03a/       one assignment: its downloads, worksheets and students' folders
+  in/           also gradebooks/ for exports, and repositories/ for students' clones
   lessons/      your own lessons, if any
   exercises/    your own exercises, one notebook each
   by-hand.csv   points and comments that you give yourself
   times.csv     when each file was handed in
+  received.csv  which files earlier runs have seen
   people.csv    who has joined, left or changed name
   uploads.csv   which grades on your platform are Faultline's
   out/          the hand-out, quizzes, upload files and pages; start at class.html
@@ -48,14 +51,19 @@ The exit code is 0 whatever the grades are. See docs/teach/teaching.md.`,
 			if len(args) != 1 || args[0] == "" {
 				return errors.New("class needs one folder, as in: go run . class ../autumn")
 			}
-			return runClass(cmd, folder.Folder(filepath.Clean(args[0])), plan)
+			return runClass(cmd, folder.Folder(filepath.Clean(args[0])), plan, part)
 		},
 	}
 	cmd.Flags().StringVar(&plan, "plan", "four-weeks", "for a new folder, the `name` of a plan in docs/teach/lectures.md: lecture, four-weeks or term")
+	part.declare(cmd, "only store the verdicts of shard `I/N` in the folder, for a later run")
 	return cmd
 }
 
-func runClass(cmd *cobra.Command, dir folder.Folder, plan string) error {
+func runClass(cmd *cobra.Command, dir folder.Folder, plan string, flag shardFlag) error {
+	part, err := flag.resolve()
+	if err != nil {
+		return err
+	}
 	h, err := findHome(cmd.Context(), cmd.ErrOrStderr())
 	if err != nil {
 		return err
@@ -70,6 +78,10 @@ func runClass(cmd *cobra.Command, dir folder.Folder, plan string) error {
 		return err
 	case path != "" && cmd.Flags().Changed("plan"):
 		return fmt.Errorf("--plan is for a new folder: change the exercises in %s instead", path)
+	case path == "" && flag.given:
+		return fmt.Errorf("%s has no course.yaml: --shard is for a class that has been set up", dir)
+	case flag.given:
+		return updateClass(cmd, h, dir, path, part)
 	case path == "" && inClone:
 		return fmt.Errorf("%s is inside the clone, from where its secret and grades could be published: give a folder outside it, such as %s", dir, filepath.Join(filepath.Dir(h.Root), "autumn"))
 	case path == "":
@@ -83,7 +95,7 @@ func runClass(cmd *cobra.Command, dir folder.Folder, plan string) error {
 			return err
 		}
 	}
-	return updateClass(cmd, h, dir, path)
+	return updateClass(cmd, h, dir, path, part)
 }
 
 // liesInClone refuses a place among Faultline's own files, from where a class's secret and
@@ -122,7 +134,7 @@ func createClass(out io.Writer, h setup.Home, dir folder.Folder, plan string) er
   2. Check the dates and the time zone in %[4]s.
   3. Save your class list as %[5]s.
   4. Write the hand-out: %[1]s class %[2]s
-Then put each download into %[6]s, and run that command again.
+Then put each download into its assignment's folder in %[6]s, and run that command again.
 `, exercise.Program(), dir, dir.Path(folder.Sample), dir.Path("course.yaml"), dir.Path("roster.csv"), dir.Path(folder.In))
 	return err
 }

@@ -23,7 +23,7 @@ func sampleClass(t *testing.T) office {
 	o := office{t, t.TempDir()}
 	o.run(0, "class @")
 	o.dir = o.path(folder.Sample)
-	o.remove("in/Ben Sample")
+	o.remove("in/00c/Ben Sample")
 	o.remove("exercises")
 	o.write("course.yaml", regexp.MustCompile(`  07x:.*\n(    .*\n)*`).ReplaceAllString(o.read(o.path("course.yaml")), ""))
 	return o
@@ -46,7 +46,7 @@ func (o office) replace(name, old, text string) {
 func TestClassFollowsTheGuide(t *testing.T) {
 	o := sampleClass(t)
 	said, _ := o.run(0, "class @")
-	o.has(said, "Needs a decision:\n  - Dora Sample: 00a is unknown", "00a: 4 new grades", "00a: 4 of 5 graded, on average 65.0 of 100")
+	o.has(said, "Needs a decision:\n  - Dora Sample: 00a is unknown", "00a: 4 new grades", "00a: 3 graded, 1 unknown, 1 absent; on average 65.0 of 100")
 	o.has(o.read(o.path("out/grades.csv")), "ann@example.org,100", "ben@example.org,80", "cem@example.org,80", "emil@example.org,0")
 	o.has(o.read(o.path("out/upload/moodle-00a.csv")), "cem@example.org,80,")
 
@@ -121,17 +121,17 @@ func TestClassStaysOutOfFaultlinesFiles(t *testing.T) {
 
 func TestClassAsksForDecisionsOnce(t *testing.T) {
 	o := sampleClass(t)
-	sheet := o.read(o.path("in/week1-worksheet.csv"))
-	o.remove("in/week1-worksheet.csv")
+	sheet := o.read(o.path("in/00a/worksheet.csv"))
+	o.remove("in/00a/worksheet.csv")
 	o.replace("course.yaml", "exercises:\n", "exercises:\n  00b: {points: 25, deadline: 2020-01-10, closes: 2021-01-15}\n")
 	o.write("by-hand.csv", "student,exercise,points,bonus,comment\nsample4,00a,70,,\n")
 	said, _ := o.run(0, "class @")
-	o.has(said, "Ann Sample, Ben Sample, Cem Sample, Emil Sample: 00a is unknown: no grading worksheet", "or enter the points in by-hand.csv", "the deadline of 00b (2020-01-1")
+	o.has(said, "Ann Sample, Ben Sample, Cem Sample, Emil Sample: 00a is unknown: no grading worksheet", "00b has closed, and no work was found", "the deadline of 00b (2020-01-1")
 	if strings.Count(said, "\n  - ") != 4 { // the fourth line counts Dora's new grade
 		t.Errorf("there is not one decision for each cause:\n%s", said)
 	}
 
-	o.write("in/week1-worksheet.csv", sheet)
+	o.write("in/00a/worksheet.csv", sheet)
 	o.replace("course.yaml", "2020-01-10", "2021-01-10")
 	o.write("by-hand.csv", `student,exercise,points,bonus,comment
 sample1,00a,,5,
@@ -148,7 +148,7 @@ sample5,00b,0,,
 	if page := o.read(o.path("out/class.html")); strings.Count(page, "lower them") != 1 || strings.Contains(page, "no file of it") {
 		t.Error("the class page questions a bonus, or misses the files of a quiz on paper")
 	}
-	archive, err := zip.OpenReader(o.path("out/upload/moodle-feedback.zip"))
+	archive, err := zip.OpenReader(o.path("out/upload/moodle-feedback-00a.zip"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -22,7 +22,7 @@ import (
 const solutionOffer = "Compare your code with our solution in %s"
 
 // offerSolution names our solution once a student's own notebook has full marks, if the folder has it.
-func offerSolution(w io.Writer, h setup.Home, r verdict.Report) {
+func offerSolution(w io.Writer, h setup.Home, r verdict.Verdict) {
 	path := solutionOf(h, r.Exercise)
 	if !r.Full() || !isOwn(h, workPaths(h), r) || path == "" {
 		return

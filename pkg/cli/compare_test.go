@@ -21,7 +21,7 @@ func TestOurSolutionIsOfferedAfterFullMarks(t *testing.T) {
 	}
 	offered := func(submission string, score int) bool {
 		var out strings.Builder
-		offerSolution(&out, h, verdict.Report{Exercise: name, Submission: submission, Score: score, MaxScore: 100})
+		offerSolution(&out, h, verdict.Verdict{Exercise: name, Submission: submission, Score: score, MaxScore: 100})
 		return strings.Contains(out.String(), "our solution in "+solution)
 	}
 	if !offered(own, 100) {

@@ -107,11 +107,11 @@ func TestACorrectedHelperKeepsTheGradeOfCorrectWork(t *testing.T) {
 	handIn := func(student, terms string) {
 		const stub = `panic(\"not implemented\")`
 		answer := strings.Replace(o.read(o.path("out/handout/"+exercise)), stub, "a.base += "+terms+"; env.Send(1, Query{m.N})", 1)
-		o.write("in/"+student+"/sum.ipynb", strings.Replace(answer, stub, "env.Output(Total{a.base + m.N})", 1))
+		o.write("in/01x/"+student+"/sum.ipynb", strings.Replace(answer, stub, "env.Output(Total{a.base + m.N})", 1))
 	}
 	handIn("Ann Berg", "double(m.N) + 2*m.N + m.N/2 + 35")
 	handIn("Ben Lund", "double(m.N)")
-	o.replace("in/Ben Lund/sum.ipynb", "func (a *Adder) Start", "func (a *Adder) mine() { broken }\\nfunc (a *Adder) Start")
+	o.replace("in/01x/Ben Lund/sum.ipynb", "func (a *Adder) Start", "func (a *Adder) mine() { broken }\\nfunc (a *Adder) Start")
 	o.decides(0)
 	o.hasGrades("10|0")
 
@@ -120,7 +120,7 @@ func TestACorrectedHelperKeepsTheGradeOfCorrectWork(t *testing.T) {
 	o.has(o.read(o.path("out/class.html")), "the given code of 01x has changed since the last hand-out")
 	o.has(o.read(o.path("out/students/Ann-Berg.html")), "present version of Adder.Start, double")
 
-	o.replace("in/Ann Berg/sum.ipynb", "return n }", "return 2 * n }") // as the class page advises
+	o.replace("in/01x/Ann Berg/sum.ipynb", "return n }", "return 2 * n }") // as the class page advises
 	o.write(exercise, flawed)
 	o.has(o.decides(0), "No grade has changed.")
 
@@ -142,7 +142,7 @@ func TestACorrectedNodeOfTheChecksNeedsNoDecision(t *testing.T) {
 	handIn := func(path, terms string, edits ...string) {
 		answer := strings.Replace(o.read(o.path("out/handout/"+exercise)), stub, "a.base += "+terms+" - m.N; env.Send(1, Query{m.N})", 1)
 		answer = strings.Replace(answer, stub, "env.Output(Total{a.base + m.N})", 1)
-		o.write("in/"+path, strings.NewReplacer(edits...).Replace(answer))
+		o.write("in/01x/"+path, strings.NewReplacer(edits...).Replace(answer))
 	}
 	o.write("course.yaml", "timezone: UTC\nexercises: {01x: {points: 10}}\n")
 	o.write("roster.csv", "ID,Name\nann,Ann Berg\nben,Ben Lund\ncem,Cem Aydin\n")
@@ -156,7 +156,7 @@ func TestACorrectedNodeOfTheChecksNeedsNoDecision(t *testing.T) {
 	o.decides(0)
 	o.hasGrades("10|0|0")
 
-	o.remove("in/Cem Aydin")
+	o.remove("in/01x/Cem Aydin")
 	o.write(exercise, strings.Replace(original, "message.(Query).N + 9", "9 + message.(Query).N", 1))
 	o.decides(0)
 	handIn("Cem Aydin/sum.ipynb", "1")
@@ -174,8 +174,8 @@ func TestAMishapHoldsUpOnlyItsExercise(t *testing.T) {
 	blank := o.read(o.path("out/handout/" + mutexExercise))
 	original := o.read(o.path(mutexExercise))
 	o.write("course.yaml", o.read(o.path("course.yaml"))+"  00a: {}\n")
-	o.write("in/Student Berg/00a-quiz.ipynb", o.read(clone+"/solutions/00a-quiz.ipynb"))
-	worksheet := "in/Grades-DS-Lab 04x-6000.csv"
+	o.write("in/00a/Student Berg/00a-quiz.ipynb", o.read(clone+"/solutions/00a-quiz.ipynb"))
+	worksheet := "in/04x/Grades-DS-Lab 04x-6000.csv"
 	o.write(worksheet, strings.Replace(o.read(o.path(worksheet)), "grading,,", "grading,20.00,", 1))
 	for cause, mishap := range map[string]func(){
 		"have the same number":          func() { o.write("exercises/04x-mutex-old.ipynb", original) },
@@ -184,7 +184,7 @@ func TestAMishapHoldsUpOnlyItsExercise(t *testing.T) {
 		"undefined: sreved":             func() { o.replace(mutexExercise, "served++", "sreved++") },
 	} {
 		mishap()
-		o.has(o.decides(2, cause), "00a: 1 of 4 graded, on average 100.0")
+		o.has(o.decides(2, cause), "00a: 1 graded, 0 unknown, 0 absent, 3 not yet handed in; on average 100.0")
 		o.has(o.read(o.path("out/handout/README.md")), "00a-quiz.ipynb", "04x-mutex.ipynb) | 20 | Monday")
 		o.has(o.read(o.path("out/handout/pkg/exercise/ex04x/checks.go")), "served++")
 		if o.read(o.path("out/handout/"+mutexExercise)) != blank {
@@ -196,7 +196,7 @@ func TestAMishapHoldsUpOnlyItsExercise(t *testing.T) {
 	begun := strings.Replace(blank, "not implemented", "begun", 1)
 	o.write("out/handout/"+mutexExercise, begun) // a student's folder is updated in the same way
 	o.rename(mutexExercise, "exercises/04x-printer.ipynb")
-	o.has(o.decides(0), "04x: 4 of 4 graded, on average 11.5 of 20", "unknown → 6, because the exercise's notebook can be used again")
+	o.has(o.decides(0), "; on average 11.5 of 20", "unknown → 6, because the exercise's notebook can be used again")
 	o.has(o.read(o.path("out/class.html")), "were added or changed in")
 	if o.read(o.path("out/handout/exercises/04x-printer.ipynb")) != begun {
 		t.Error("a begun notebook has not followed its exercise's new name")
@@ -209,11 +209,11 @@ func TestAWrittenAnswerHasItsShare(t *testing.T) {
 	o := ringClass(t) // Ann's code earns 60%, and she has answered
 	o.write("course.yaml", "timezone: UTC\nexercises: {02b: {points: 13, written: 3}}\nteams: {red: [cem, dora]}\n")
 	o.write("roster.csv", "ID,Name\nann,Ann Berg\nben,Ben Lund\ncem,Cem Aydin\ndora,Dora Novak\ntrial,The Author\n")
-	o.remove("in/Ann Berg/00a-quiz.ipynb")
+	o.remove("in/00a/Ann Berg/00a-quiz.ipynb")
 	o.remove("by-hand.csv")
 	o.remove(".last-run.json")
 	handIn := func(name, text string) {
-		n, err := notebook.Read(o.path("in/Ann Berg/ring.ipynb"))
+		n, err := notebook.Read(o.path("in/02b/Ann Berg/ring.ipynb"))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -221,14 +221,14 @@ func TestAWrittenAnswerHasItsShare(t *testing.T) {
 		data, _ := n.Bytes()
 		o.write(name, string(data))
 	}
-	handIn("in/Ben Lund/ring.ipynb", "How many votes are sent in the worst case?\n\n*Write your answer here.* *Your instructor marks your text, which is worth 3 of this exercise's 13 points.*")
-	handIn("in/Cem Aydin/ring.ipynb", "Fifteen.")
-	o.write("in/The Author/ring.ipynb", strings.Replace(o.read(o.path(ringExercise)), "Ring election", "Ring election, a trial", 1))
+	handIn("in/02b/Ben Lund/ring.ipynb", "How many votes are sent in the worst case?\n\n*Write your answer here.* *Your instructor marks your text, which is worth 3 of this exercise's 13 points.*")
+	handIn("in/02b/Cem Aydin/ring.ipynb", "Fifteen.")
+	o.write("in/02b/The Author/ring.ipynb", strings.Replace(o.read(o.path(ringExercise)), "Ring election", "Ring election, a trial", 1))
 	o.decides(0, "Ann Berg, red: 02b is unknown until the written answer is marked")
 	o.hasGrades("|6|||13")
 	o.has(o.read(o.path("out/handout/README.md")), "| 13, including 3 for the written answer |")
 	o.has(o.read(o.path("out/handout/"+ringExercise)), "OutOf(10, ", "worth 3 of this exercise's 13 points")
-	o.has(o.read(o.path("out/answers/02b-ring-election.txt")), "About a dozen.", "(no answer)", "red (in/Cem Aydin/ring.ipynb): written02b-")
+	o.has(o.read(o.path("out/answers/02b-ring-election.txt")), "About a dozen.", "(no answer)", "red (in/02b/Cem Aydin/ring.ipynb): written02b-")
 	o.has(o.read(o.path("out/students/Ben-Lund.html")), "your grade is 6 of 13", "The written answer is missing")
 
 	mark := func(owner, cells string) {
@@ -249,7 +249,7 @@ func TestAWrittenAnswerHasItsShare(t *testing.T) {
 	o.hasGrades("7.5|6|9|9|13")
 	o.has(o.read(o.path("out/students/Ann-Berg.html")), "your grade is 7.5 of 13", "the written answer 1.5 of 3", "Count again.")
 
-	handIn("in/Ann Berg/again.ipynb", "It is fifteen.")
+	handIn("in/02b/Ann Berg/again.ipynb", "It is fifteen.")
 	o.decides(0, "Ann Berg: 02b is unknown until")
 	mark("ann", "3,,")
 	o.replace("by-hand.csv", "Ben Lund,02b-ring-election,,", "Ben Lund,02b-ring-election,,1")

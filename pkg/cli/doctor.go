@@ -17,6 +17,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/internal/system/scratch"
@@ -146,7 +147,7 @@ func tryGrading(ctx context.Context, h setup.Home) error {
 	if len(paths) == 0 {
 		return fmt.Errorf("%s has no exercises", filepath.Join(h.Root, layout.BlankIn(h.Root)))
 	}
-	reports, err := grader.Grade(ctx, []verdict.Submission{{Path: filepath.Join(h.Root, paths[0])}})
+	reports, err := grader.Grade(ctx, []collect.Submission{{Path: filepath.Join(h.Root, paths[0])}})
 	if err == nil && reports[0].Error != "" {
 		err = errors.New(reports[0].Error)
 	}

@@ -7,23 +7,28 @@ import (
 	"io"
 	"slices"
 
-	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
+	"github.com/faultline-go/faultline/pkg/internal/grading/report"
 )
 
-func writeGradescope(path string, r verdict.Report) error {
-	return writeFile(path, func(w io.Writer) error { return verdict.WriteGradescope(w, r) })
+func writeGradescope(path string, r report.Report) error {
+	return writeFile(path, func(w io.Writer) error { return report.WriteGradescope(w, r) })
 }
 
 // bestCopy returns the one report that Gradescope gets. Files that could not be graded
 // count only if there is no other.
-func bestCopy(reports []verdict.Report) ([]verdict.Report, error) {
-	if i := slices.IndexFunc(reports, func(r verdict.Report) bool { return r.Broken }); i >= 0 {
+func bestCopy(graded grading.Notebooks) ([]report.Report, error) {
+	reports := graded.Reports
+	if i := slices.IndexFunc(reports, func(r report.Report) bool { return r.Broken }); i >= 0 {
 		return reports[i : i+1], nil
 	}
-	best := verdict.Best(slices.DeleteFunc(slices.Clone(reports), func(r verdict.Report) bool { return r.Student != reports[0].Student }))
-	for _, useless := range []func(verdict.Report) bool{
-		func(r verdict.Report) bool { return !r.Judged() },
-		func(r verdict.Report) bool { return r.Untouched },
+	for i := range reports { // Gradescope grades one student at a time
+		reports[i].Student = reports[0].Student
+	}
+	best := graded.Best()
+	for _, useless := range []func(report.Report) bool{
+		func(r report.Report) bool { return !r.Judged() },
+		func(r report.Report) bool { return r.Untouched },
 	} {
 		if rest := slices.DeleteFunc(slices.Clone(best), useless); len(rest) > 0 {
 			best = rest

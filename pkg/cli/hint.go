@@ -181,7 +181,7 @@ func inStepOrder(names []string, path string) []string {
 }
 
 // firstFailed returns the check of the earliest step that a grading has failed, or "".
-func firstFailed(r verdict.Report) string {
+func firstFailed(r verdict.Verdict) string {
 	var failed []string
 	for _, c := range r.Checks {
 		if !c.Passed {

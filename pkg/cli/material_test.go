@@ -47,8 +47,8 @@ func ringClass(t *testing.T) office {
 	}
 	answer.Cells[2].Source = strings.Replace(solution.Cells[2].Source, "m.Rank != n.me.Rank", "false", 1)
 	answer.Cells[len(answer.Cells)-1].Source = "About a dozen."
-	o.write("in/Ann Berg/00a-quiz.ipynb", o.read(clone+"/solutions/00a-quiz.ipynb"))
-	if err := answer.Write(o.path("in/Ann Berg/ring.ipynb")); err != nil {
+	o.write("in/00a/Ann Berg/00a-quiz.ipynb", o.read(clone+"/solutions/00a-quiz.ipynb"))
+	if err := answer.Write(o.path("in/02b/Ann Berg/ring.ipynb")); err != nil {
 		t.Fatal(err)
 	}
 	return o
@@ -84,10 +84,10 @@ func TestClassWithItsOwnExercise(t *testing.T) {
 	o.has(o.read(o.path("out/handout/notebooks/ring.svg")), "<svg/>")
 
 	said, _ := o.run(0, "class @")
-	o.has(said, "02b: 1 of 1 graded, on average 6.0 of 10", "Ann Berg: the written answer in 02b is not marked")
+	o.has(said, "02b: 1 graded, 0 unknown, 0 absent; on average 6.0 of 10", "Ann Berg: the written answer in 02b is not marked")
 	o.has(o.read(o.path("out/answers/02b-ring-election.txt")), "About a dozen.")
 	o.has(o.read(o.path("out/class.html")), "Who tells the others?")
-	o.write("appeal.ipynb", o.read(o.path("in/Ann Berg/ring.ipynb")))
+	o.write("appeal.ipynb", o.read(o.path("in/02b/Ann Berg/ring.ipynb")))
 	said, _ = o.run(1, "grade @/appeal.ipynb --course @/course.yaml")
 	o.has(said, "6 of 10", "Who tells the others?", "course.yaml --seed")
 
@@ -104,7 +104,7 @@ func TestClassWithItsOwnExercise(t *testing.T) {
 
 	o.replace(ringExercise, "env.Send(n.me.Next, m)", "env.Send(n.me.Next, m))")
 	said, _ = o.run(2, "class @")
-	o.has(said, ringExercise+", cell 3, line 9 ", "the grades of 02b are held up", "02b: 10 → unknown", "00a: 1 of 1 graded, on average 100.0")
+	o.has(said, ringExercise+", cell 3, line 9 ", "the grades of 02b are held up", "02b: 10 → unknown", "00a: 1 graded, 0 unknown, 0 absent; on average 100.0")
 	o.has(o.read(o.path("out/handout/README.md")), "02b-ring-election")
 	o.hasNoSolution("out/handout")
 	o.hasNoSolution("out/students")
@@ -124,7 +124,7 @@ func TestAnOwnExerciseIsOrdinaryInTheHandOut(t *testing.T) {
 	t.Log(inHandOut("go", "build", "-trimpath", "-o", "faultline", "."))
 	o.hasNoSolution("out/handout")
 	o.has(inHandOut("./faultline", "hint", "02b", "--check", "winner"), "all the way round")
-	o.has(inHandOut("./faultline", "grade", o.path("in/Ann Berg/ring.ipynb")), "6 of 10")
+	o.has(inHandOut("./faultline", "grade", o.path("in/02b/Ann Berg/ring.ipynb")), "6 of 10")
 }
 
 func TestTheSiteHasTheClassesOwnMaterial(t *testing.T) {

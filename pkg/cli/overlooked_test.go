@@ -22,7 +22,7 @@ func TestAHiddenCopyInTheHandOutIsNamed(t *testing.T) {
 	o.run(0, "class @")
 	o.lacks(o.read(o.path("out/class.html")), "were added or changed in")
 
-	solved := o.read(o.path("in/Ann Berg/ring.ipynb"))
+	solved := o.read(o.path("in/02b/Ann Berg/ring.ipynb"))
 	o.write("out/handout/"+checkpoint, solved)
 	o.write("out/handout/"+backup, solved)
 	o.run(0, "class @")
@@ -33,11 +33,11 @@ func TestAnAnswerInACodeCellWaitsForItsMark(t *testing.T) {
 	o := ringClass(t)
 	o.write("course.yaml", "timezone: UTC\nexercises: {02b: {points: 13, written: 3}}\n")
 	o.write("roster.csv", "ID,Name\nann,Ann Berg\nben,Ben Lund\ncem,Cem Aydin\ndora,Dora Novak\n")
-	o.remove("in/Ann Berg/00a-quiz.ipynb")
+	o.remove("in/00a/Ann Berg/00a-quiz.ipynb")
 	o.remove("by-hand.csv")
 	const prose = "Each vote stops at a higher rank."
 	handIn := func(name string, change func(answer, last *notebook.Cell)) {
-		n, err := notebook.Read(o.path("in/Ann Berg/ring.ipynb"))
+		n, err := notebook.Read(o.path("in/02b/Ann Berg/ring.ipynb"))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -45,7 +45,7 @@ func TestAnAnswerInACodeCellWaitsForItsMark(t *testing.T) {
 		n.Cells[len(n.Cells)-1] = last
 		change(n.Cells[2], last)
 		data, _ := n.Bytes()
-		o.write("in/"+name+"/ring.ipynb", string(data))
+		o.write("in/02b/"+name+"/ring.ipynb", string(data))
 	}
 	handIn("Ben Lund", func(_, last *notebook.Cell) { last.Source = prose })
 	handIn("Cem Aydin", func(answer, _ *notebook.Cell) { answer.Source += "\n\n// " + prose })

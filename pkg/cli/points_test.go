@@ -102,10 +102,10 @@ func TestOtherPointsMakeNobodySimilar(t *testing.T) {
 	o.write("roster.csv", "ID,Name\nann,Ann Berg\nben,Ben Cole\n")
 	o.run(0, "class @")
 	blank := o.read(o.path("out/handout/" + firstExercise))
-	o.write("in/Ann Berg/03a.ipynb", strings.Replace(blank, `panic(\"not implemented\")`, `panic(\"todo\")`, 1))
-	o.write("in/Ben Cole/03a.ipynb", strings.Replace(blank, `panic(\"not implemented\")`, `for { break }; panic(1)`, 1))
+	o.write("in/03a/Ann Berg/03a.ipynb", strings.Replace(blank, `panic(\"not implemented\")`, `panic(\"todo\")`, 1))
+	o.write("in/03a/Ben Cole/03a.ipynb", strings.Replace(blank, `panic(\"not implemented\")`, `for { break }; panic(1)`, 1))
 	said, _ := o.run(0, "class @")
-	o.has(said, "03a: 2 of 2 graded")
+	o.has(said, "03a: 2 graded, 0 unknown")
 	if strings.Contains(o.read(o.path("out/class.html")), "100 %") {
 		t.Error("the two are reported as similar")
 	}

@@ -135,7 +135,7 @@ func (p progress) write(h setup.Home) error {
 
 // keepScores notes the points of those submissions that are one's own, where
 // they are better than before, and the check with which hint should help.
-func keepScores(h setup.Home, reports []verdict.Report) error {
+func keepScores(h setup.Home, reports []verdict.Verdict) error {
 	p, err := readProgress(h)
 	if err != nil {
 		return err
@@ -174,7 +174,7 @@ func keepScores(h setup.Home, reports []verdict.Report) error {
 // isOwn says whether a submission is by the one who works in this folder: it is
 // the exercise's own notebook, or a copy in the folder whose button was pressed.
 // The teachers' solutions are not.
-func isOwn(h setup.Home, own map[string]string, r verdict.Report) bool {
+func isOwn(h setup.Home, own map[string]string, r verdict.Verdict) bool {
 	path, err := filepath.Abs(r.Submission)
 	if err != nil {
 		return false

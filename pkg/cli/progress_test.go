@@ -114,7 +114,7 @@ func TestScoresAreKept(t *testing.T) {
 		score int
 		want  int
 	}{{"elsewhere.ipynb", 90, 0}, {notebookOf(h, name), 60, 60}, {notebookOf(h, name), 40, 60}, {filepath.Join("exercises", name+".ipynb"), 100, 100}} {
-		if err := keepScores(h, []verdict.Report{{Submission: x.path, Exercise: name, Score: x.score}}); err != nil {
+		if err := keepScores(h, []verdict.Verdict{{Submission: x.path, Exercise: name, Score: x.score}}); err != nil {
 			t.Fatal(err)
 		}
 		p, err := readProgress(h)
@@ -255,7 +255,7 @@ func TestHintFollowsTheLatestGrading(t *testing.T) {
 		t.Fatal(err)
 	}
 	checks := []verdict.Check{{Name: "perfect", Passed: true}, {Name: "loss", Passed: true}, {Name: "copies"}}
-	if err := keepScores(h, []verdict.Report{{Exercise: w.Name, Submission: w.path, Checks: checks}}); err != nil {
+	if err := keepScores(h, []verdict.Verdict{{Exercise: w.Name, Submission: w.path, Checks: checks}}); err != nil {
 		t.Fatal(err)
 	}
 	if s := said(t, 0, "hint", "03a"); !strings.Contains(s, "hint for the check copies") {
@@ -294,7 +294,7 @@ func TestAGradingOfThePresentTextOverrulesPassedCards(t *testing.T) {
 	expect(askToGrade)
 	for _, edit := range []string{"\n// a fix", "\n// another fix"} { // the same check fails for two texts
 		checks := []verdict.Check{{Name: "perfect", Passed: true}, {Name: "loss"}}
-		if err := keepScores(h, []verdict.Report{{Exercise: w.Name, Submission: w.path, MaxScore: 100, Checks: checks}}); err != nil {
+		if err := keepScores(h, []verdict.Verdict{{Exercise: w.Name, Submission: w.path, MaxScore: 100, Checks: checks}}); err != nil {
 			t.Fatal(err)
 		}
 		expect("03a-exactly-once, hint ")
@@ -313,7 +313,7 @@ func TestHintAfterAGradingKeepsTheOrderOfTheSteps(t *testing.T) {
 		t.Fatal(err)
 	}
 	checks := []verdict.Check{{Name: "ap-always", Passed: true}, {Name: "ap-heal"}, {Name: "ap-last"}}
-	if err := keepScores(h, []verdict.Report{{Exercise: w.Name, Submission: w.path, Checks: checks}}); err != nil {
+	if err := keepScores(h, []verdict.Verdict{{Exercise: w.Name, Submission: w.path, Checks: checks}}); err != nil {
 		t.Fatal(err)
 	}
 	if s := said(t, 0, "hint", "06a"); !strings.Contains(s, "hint for the check ap-last") {
@@ -346,7 +346,7 @@ func TestHintAfterFullMarks(t *testing.T) {
 		cards = append(cards, "--passed="+name)
 	}
 	expect(false, false, cards...) // cards may be out of date
-	if err := keepScores(h, []verdict.Report{{Exercise: w.Name, Submission: w.path, Score: 100, MaxScore: 100}}); err != nil {
+	if err := keepScores(h, []verdict.Verdict{{Exercise: w.Name, Submission: w.path, Score: 100, MaxScore: 100}}); err != nil {
 		t.Fatal(err)
 	}
 	cell := n.CodeCells()[3]

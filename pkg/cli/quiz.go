@@ -41,7 +41,7 @@ func newQuiz() *cobra.Command {
 		Use:   "quiz [SUBMISSIONS…]",
 		Short: "Write a quiz for each student, for Moodle or for print",
 		Long: `Quiz writes 25 questions on the tour that need no programming. Keep the secret
-and this version of Faultline, because grade needs both to rebuild the key.
+and this version of Faultline, because grading needs both to rebuild the key.
 With submissions and --print, it writes questions on each student's own program
 instead. See docs/teach/quiz.md.`,
 		Example: `  go run . quiz --moodle questions.xml --variants 10 --secret WORDS
@@ -78,7 +78,7 @@ func (f quizFlags) run(cmd *cobra.Command) error {
 		return errEmptySecret
 	case f.variants < 1 || f.variants > mostVariants:
 		return fmt.Errorf("--variants is %d: give a number from 1 to %d", f.variants, mostVariants)
-	case f.roster != "" && f.students == "" && len(f.submissions) == 0:
+	case f.roster != "" && f.students == "":
 		return errors.New("--roster is for the students' notebooks: name their folder with --students")
 	}
 	if err := f.checkOwn(cmd); err != nil {
@@ -122,7 +122,7 @@ func (f quizFlags) run(cmd *cobra.Command) error {
 		return f.writeExam(cmd.OutOrStdout(), h.Root)
 	}
 	if names := plan.Names(); len(names) > 0 && !slices.Contains(names, quiz.Graded.Name) {
-		fmt.Fprintf(stderr, "warning: add 00b to the exercises in %s, or grade will leave the quiz out of its tables\n", plan.Path)
+		fmt.Fprintf(stderr, "warning: add 00b to the exercises in %s, or class will leave the quiz out of its tables\n", plan.Path)
 	}
 	return f.writeNotebooks(cmd, h.Root, plan)
 }

@@ -21,10 +21,11 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
 	"github.com/faultline-go/faultline/pkg/internal/grading"
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/internal/grading/coursefile"
 	"github.com/faultline-go/faultline/pkg/internal/grading/folder"
-	"github.com/faultline-go/faultline/pkg/internal/grading/gradebook"
 	"github.com/faultline-go/faultline/pkg/internal/grading/oral"
+	"github.com/faultline-go/faultline/pkg/internal/grading/report"
 	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
 	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
@@ -54,9 +55,9 @@ func (f quizFlags) checkOwn(cmd *cobra.Command) error {
 }
 
 // withClassFolder takes the course file and the submissions from a class's folder, if the only
-// argument is one and no flag names other files.
+// argument is one and --course names no other file.
 func (f quizFlags) withClassFolder() (quizFlags, error) {
-	if len(f.submissions) != 1 || f.course+f.roster != "" {
+	if len(f.submissions) != 1 || f.course != "" {
 		return f, nil
 	}
 	dir := folder.Folder(filepath.Clean(f.submissions[0]))
@@ -73,7 +74,7 @@ func (f quizFlags) withClassFolder() (quizFlags, error) {
 // examinee is a student, and the submission that the questions are about.
 type examinee struct {
 	roster.Student
-	submission verdict.Submission
+	submission collect.Submission
 }
 
 // writeOwn writes a page of questions on each student's own program, a key and a table for the marks.
@@ -82,7 +83,7 @@ func (f quizFlags) writeOwn(cmd *cobra.Command, h setup.Home, plan coursefile.Co
 	if err := release.Vacant(h.Root, f.print); err != nil {
 		return err
 	}
-	e, err := f.ownExercise(ctx, verdict.Class{Exercises: slices.Concat(gradable, plan.Added)})
+	e, err := f.ownExercise(ctx, slices.Concat(gradable, plan.Added))
 	if err == nil {
 		err = refuseOwn(plan, "about which quiz cannot ask questions: choose one of Faultline's", e.Name)
 	}
@@ -97,7 +98,7 @@ func (f quizFlags) writeOwn(cmd *cobra.Command, h setup.Home, plan coursefile.Co
 		fmt.Fprintln(stderr, "Compiling the grader. This happens once and takes up to a minute.")
 	}
 	// Without the handout, questions may also be about lines that the student was given.
-	given, _ := codeOf(verdict.Submission{Path: filepath.Join(clone, release.ExerciseDir, e.Name+release.NotebookFile)}, e)
+	given, _ := codeOf(collect.Submission{Path: filepath.Join(clone, release.ExerciseDir, e.Name+release.NotebookFile)}, e)
 	examiner, err := oral.Open(ctx, clone, e, given, f.secret)
 	if err != nil {
 		return err
@@ -129,7 +130,7 @@ func (f quizFlags) writeOwn(cmd *cobra.Command, h setup.Home, plan coursefile.Co
 	return f.summarizeOwn(cmd, papers)
 }
 
-func codeOf(s verdict.Submission, e *exercise.Exercise) ([]byte, error) {
+func codeOf(s collect.Submission, e *exercise.Exercise) ([]byte, error) {
 	n, err := s.Read()
 	if err != nil {
 		return nil, err
@@ -138,30 +139,26 @@ func codeOf(s verdict.Submission, e *exercise.Exercise) ([]byte, error) {
 	return source.Code, err
 }
 
-// examinees returns every student who is on the roster or has handed in, with the attempt
-// that counts in the gradebook.
+// examinees returns every student who has handed in, and in a class's folder also the others,
+// with the attempt that counts.
 func (f quizFlags) examinees(cmd *cobra.Command, h setup.Home, plan coursefile.Course, e *exercise.Exercise) (students []examinee, err error) {
 	stderr := cmd.ErrOrStderr()
-	book, err := f.gradeAll(cmd, h, plan, e)
+	reports, err := f.gradeAll(cmd, h, plan, e)
 	if err != nil {
 		return nil, err
 	}
-	for _, notice := range book.Notices {
-		if notice.Decision {
-			fmt.Fprintln(stderr, notice.Text)
+	for _, r := range reports {
+		if r.Exercise != e.Name {
+			continue
 		}
-	}
-	for _, r := range book.Counted(e.Name) {
-		s := examinee{r.From.Who, r.From}
+		s := examinee{r.Who, r.From}
 		switch s.ID = r.Student; {
-		case r.Submission == "":
-			s.submission = verdict.Submission{Problem: "Nothing was handed in under this name."}
-		case r.From.Path == "":
-			s.submission.Problem = r.Error
-		case book.Class.List != nil && r.From.Who.ID == "":
-			fmt.Fprintf(stderr, "warning: %s is not on the class list\n", sandbox.Shown(s.String()))
+		case r.Submission == "" && r.Unknown == "":
+			s.submission = collect.Submission{Problem: "Nothing was handed in under this name."}
+		case r.From.Path == "" || r.From.Kind != collect.Work:
+			s.submission.Problem = cmp.Or(r.Error, r.Unknown)
 		case r.Unknown != "":
-			fmt.Fprintf(stderr, "warning: the grade of %s is still unknown; the questions are on the attempt with the highest score, which the key names\n", sandbox.Shown(s.String()))
+			fmt.Fprintf(stderr, "warning: the grade of %s is still unknown; the questions are on the attempt that is sure to earn most, which the key names\n", sandbox.Shown(s.String()))
 		}
 		students = append(students, s)
 	}
@@ -169,48 +166,34 @@ func (f quizFlags) examinees(cmd *cobra.Command, h setup.Home, plan coursefile.C
 	return students, nil
 }
 
-// gradeAll grades the submissions as class or grade does. Verdicts that it has remembered are reused.
-func (f quizFlags) gradeAll(cmd *cobra.Command, h setup.Home, plan coursefile.Course, e *exercise.Exercise) (*gradebook.Book, error) {
-	ctx, judge := cmd.Context(), judgeIn(grading.Sandbox{Secret: f.secret}, cmd.ErrOrStderr())
-	if f.class != nil {
-		c, err := grading.OpenClass(*f.class, plan, slices.Concat(gradable, plan.Added), time.Now())
-		if err != nil {
-			return nil, err
-		}
-		return c.Book, c.Judge(ctx, judgeIn(grading.Sandbox{Secret: plan.Secret, Draw: true}, cmd.ErrOrStderr()))
+// gradeAll returns the report on each student's best attempt. Stored verdicts are reused.
+func (f quizFlags) gradeAll(cmd *cobra.Command, h setup.Home, plan coursefile.Course, e *exercise.Exercise) ([]report.Report, error) {
+	if f.class == nil {
+		graded, err := gradeFlags{secret: f.secret, exercise: e.Name, json: true}.judge(cmd, h, plan, f.submissions)
+		return graded.Best(), err
 	}
-	exercises, err := gradableIn(h, plan)
+	c, err := grading.OpenClass(cmd.Context(), *f.class, plan, slices.Concat(gradable, plan.Added), time.Now())
+	if err == nil {
+		err = c.Judge(cmd.Context(), classJudge(*f.class, plan, cmd.ErrOrStderr()))
+	}
 	if err != nil {
 		return nil, err
 	}
-	run, err := grading.Open(grading.Request{Course: plan, Exercises: exercises, Only: []string{e.Name}, Roster: f.roster, WholeClass: f.roster != "", Now: time.Now()})
-	if err != nil {
-		return nil, err
-	}
-	fmt.Fprint(cmd.ErrOrStderr(), run.ListNotices())
-	found, err := run.Collect(ctx, f.submissions)
-	if err != nil {
-		return nil, err
-	}
-	verdicts, err := judge(ctx, exercises, found)
-	if err != nil {
-		return nil, err
-	}
-	return run.Book, run.Read(verdicts)
+	return c.Reports, nil
 }
 
 // ownExercise returns the exercise that --exercise names, or else the only one with a node that was handed in.
-func (f quizFlags) ownExercise(ctx context.Context, c verdict.Class) (*exercise.Exercise, error) {
+func (f quizFlags) ownExercise(ctx context.Context, exercises []*exercise.Exercise) (*exercise.Exercise, error) {
 	if f.exercise != "" {
-		return exercise.Find(c.Exercises, f.exercise)
+		return exercise.Find(exercises, f.exercise)
 	}
-	found, err := c.Collect(ctx, f.submissions)
+	found, err := collect.Paths(ctx, f.submissions, exercises, nil)
 	if err != nil {
 		return nil, err
 	}
 	names := map[string]bool{}
 	for _, s := range found {
-		if e, err := verdict.Identify(s.Path, c.Exercises); err == nil && len(e.Roles) > 0 {
+		if e, err := s.Identify(exercises); err == nil && len(e.Roles) > 0 {
 			names[e.Name] = true
 		}
 	}
@@ -218,7 +201,7 @@ func (f quizFlags) ownExercise(ctx context.Context, c verdict.Class) (*exercise.
 	case 0:
 		return nil, errors.New("no submission is of an exercise with a node, so there are no events to ask about")
 	case 1:
-		return exercise.Find(c.Exercises, list[0])
+		return exercise.Find(exercises, list[0])
 	default:
 		return nil, fmt.Errorf("the submissions are of several exercises: give --exercise with one of %s", strings.Join(list, ", "))
 	}

@@ -18,9 +18,10 @@ func TestQuestionsOnOwnCodeAndTheirMarks(t *testing.T) {
 	o.write("class.csv", "id,name,email\n17,Anna Berg,anna@example.org\n18,Ben Cole,ben@example.org\n")
 	// A timer's name is the only text of a student's that gets into a picture.
 	solution := o.read(filepath.Join(clone, "solutions", "02a-failure-detector.ipynb"))
-	o.write("in/17/02a-failure-detector.ipynb", strings.ReplaceAll(solution, `\"tick\"`, `\"<script>\"`))
+	o.write("in/02a/17/02a-failure-detector.ipynb", strings.ReplaceAll(solution, `\"tick\"`, `\"<script>\"`))
 
-	out, said := o.run(1, "quiz @/in --print @/oral --roster @/class.csv --secret "+quizSecret)
+	o.write("course.yaml", "timezone: UTC\nroster: class.csv\nexercises: [02a]\nsecret: "+quizSecret)
+	out, said := o.run(1, "quiz @ --print @/oral")
 	o.has(out, "folder students (1)")
 	o.has(said, "has too few questions (0 of 3): Nothing was handed in")
 	o.lacks(said, "Anna")
@@ -33,20 +34,16 @@ func TestQuestionsOnOwnCodeAndTheirMarks(t *testing.T) {
 	o.has(key, "Lines that run", "No page.", "They do not show who wrote it.")
 
 	o.write("oral/marks.csv", strings.Replace(o.read(o.path("oral/marks.csv")), "own02a,,", "own02a,4.5,", 1))
-	o.write("course.yaml", "roster: class.csv\nby_hand: oral/marks.csv\n")
-	table, said := o.run(1, "grade @/in --course @/course.yaml --table --feedback @/pages")
+	o.write("course.yaml", o.read(o.path("course.yaml"))+"\nby_hand: oral/marks.csv\n")
+	said, _ = o.run(0, "class @")
+	table := o.read(o.path("out/grades.csv"))
 	o.has(table, "02a-failure-detector,own02a,Final Points\n", "anna@example.org,100,4.5,104.5\n", "ben@example.org,,,\n")
 	o.lacks(said, "not used")
 	o.lacks(said, "(own02a)")
-	page = o.read(o.path("pages/students/Anna-Berg.html"))
+	page = o.read(o.path("out/students/Anna-Berg.html"))
 	o.has(page, "Questions on your own code", "4.5 of 6 points")
-	o.has(o.read(o.path("pages/class.html")), ">own02a</th>")
-	o.lacks(o.read(o.path("pages/class.html")), "<h2>own02a")
-
-	// Commit 7caf8003 wrote marks that adjust the exercise's points.
-	o.write("pages/by-hand.csv", "student,name,exercise,points,bonus,comment\n17,Anna Berg,02a-failure-detector,,-7,\n")
-	table, _ = o.run(1, "grade @/in --course @/course.yaml --table --feedback @/pages")
-	o.has(table, "anna@example.org,93,4.5,97.5\n") // both tables count
+	o.has(o.read(o.path("out/class.html")), ">own02a</th>")
+	o.lacks(o.read(o.path("out/class.html")), "<h2>own02a")
 }
 
 func TestQuestionsAreOnTheAttemptThatCounts(t *testing.T) {
@@ -57,18 +54,17 @@ Participant 201,Anna Berg,anna@example.org,Submitted for grading,Group A,,100.00
 Participant 202,Ben Cole,ben@example.org,Submitted for grading,Group A,,100.00,Yes,"Monday, 16 November 2026, 10:00 AM",-,
 `
 	for kind, c := range map[string]struct{ course, solved, untouched string }{
-		"group": {"exercises:\n  04b: {deadline: 2026-11-17, worksheet: week.csv}\n", "Group A_11_assignsubmission_file", ""},
 		"class": {"exercises:\n  04b: {deadline: 2026-11-17, own_code: 10, worksheet: week.csv}\n", "Group A_11_assignsubmission_file", ""},
-		"team":  {"teams: {red: [17, 18]}\n", "17", "18"},
+		"team":  {"exercises: [04b]\nteams: {red: [17, 18]}\n", "17", "18"},
 	} {
 		t.Run(kind, func(t *testing.T) {
 			o := office{t, t.TempDir()}
 			o.write("class.csv", "id,name,email\n17,Anna Berg,anna@example.org\n18,Ben Cole,ben@example.org\n")
 			o.write("week.csv", worksheet)
 			o.write("course.yaml", "roster: class.csv\ntimezone: UTC\n"+c.course)
-			o.write("in/"+c.solved+"/"+name, o.read(filepath.Join(clone, "solutions", name)))
+			o.write("in/04b/"+c.solved+"/"+name, o.read(filepath.Join(clone, "solutions", name)))
 			if c.untouched != "" {
-				o.write("in/"+c.untouched+"/"+name, o.read(filepath.Join(clone, "pkg/course/blank", name)))
+				o.write("in/04b/"+c.untouched+"/"+name, o.read(filepath.Join(clone, "pkg/course/blank", name)))
 			}
 			cmd := newQuiz()
 			cmd.SetContext(t.Context())
@@ -82,18 +78,16 @@ Participant 202,Ben Cole,ben@example.org,Submitted for grading,Group A,,100.00,Y
 			}
 			plan := opened.plan
 			e, _ := exercise.Find(gradable, "04b")
-			f := quizFlags{submissions: []string{o.path("in")}, roster: plan.Roster.Text}
-			if kind == "class" {
-				if f, err = (quizFlags{submissions: []string{o.dir}}).withClassFolder(); err != nil || f.class == nil {
-					t.Fatalf("the class's folder is not recognised: %v", err)
-				}
+			f, err := quizFlags{submissions: []string{o.dir}}.withClassFolder()
+			if err != nil || f.class == nil {
+				t.Fatalf("the class's folder is not recognised: %v", err)
 			}
 			students, err := f.examinees(cmd, h, plan, e)
 			if err != nil || len(students) != 2 || students[0].ID != "17" || students[1].ID != "18" {
 				t.Fatalf("got %+v, %v", students, err)
 			}
 			for _, s := range students {
-				if want := o.path("in/" + c.solved + "/" + name); s.submission.Path != want {
+				if want := o.path("in/04b/" + c.solved + "/" + name); s.submission.Path != want {
 					t.Errorf("%s is asked about %q, want %q", s.ID, s.submission.Path, want)
 				}
 			}

@@ -19,18 +19,18 @@ func (f quizFlags) writeNotebooks(cmd *cobra.Command, root string, plan coursefi
 	if f.roster == "" {
 		return errors.New("--students needs the class list: give --roster, or set it in the course file")
 	}
-	run, err := grading.Open(grading.Request{Course: plan, Roster: f.roster})
+	book, notices, err := grading.OpenRoster(plan, f.roster)
 	if err != nil {
 		return err
 	}
 	out, stderr := cmd.OutOrStdout(), cmd.ErrOrStderr()
-	fmt.Fprint(stderr, run.ListNotices())
+	fmt.Fprint(stderr, notices)
 	progress := newBar(stderr, "writing")
-	written, err := grading.Quizzes{Dir: f.students, Secret: f.secret, Outside: root, Progress: progress.show}.Write(cmd.Context(), run.Book)
+	written, err := grading.Quizzes{Dir: f.students, Secret: f.secret, Outside: root, Progress: progress.show}.Write(cmd.Context(), book)
 	if progress.clear(); err != nil {
 		return err
 	}
-	fmt.Fprintf(out, "%s has a folder with a quiz for each student on the roster (%d): give each student their own notebook, and grade with the same secret\n", f.students, len(run.Book.Class.List.Students))
+	fmt.Fprintf(out, "%s has a folder with a quiz for each student on the roster (%d): give each student their own notebook, and grade with the same secret\n", f.students, len(book.Roster.Students))
 	for _, added := range written.Added {
 		fmt.Fprintf(out, "added %s for %s\n", added.Path, added.Owner)
 	}

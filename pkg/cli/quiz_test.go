@@ -12,8 +12,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
 	"github.com/faultline-go/faultline/pkg/internal/grading"
-	"github.com/faultline-go/faultline/pkg/internal/grading/coursefile"
-	"github.com/faultline-go/faultline/pkg/internal/grading/gradebook"
 	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
@@ -33,7 +31,7 @@ func (o office) lacks(text, part string) {
 // solvedQuiz returns a student's notebook with all answers right, except the first, which is missing.
 func (o office) solvedQuiz(s quiz.Student) string {
 	folder := grading.QuizFolder(roster.Student{ID: s.ID}, map[string]bool{})
-	n, err := notebook.Read(o.path("out/" + folder + "/00b-graded-quiz.ipynb"))
+	n, err := notebook.Read(o.path("out/quizzes/" + folder + "/00b-graded-quiz.ipynb"))
 	if err != nil {
 		o.Fatal(err)
 	}
@@ -47,19 +45,20 @@ func (o office) solvedQuiz(s quiz.Student) string {
 }
 
 func TestAGradedQuiz(t *testing.T) {
+	sample.Slow(t)
 	o := office{t, t.TempDir()}
 	anna := quiz.Student{ID: "17", Name: "Anna Berg", Email: "anna@example.org"}
 	o.write("class.csv", "id;name;email\n17;Berg, Anna;anna@example.org\n18;Ben Cole;ben@example.org\n")
-	o.write("course.yaml", "roster: class.csv\nsecret: "+quizSecret+"\nexercises:\n  00b: {points: 50}\n")
-	o.run(0, "quiz --students @/out --course @/course.yaml")
+	o.write("course.yaml", "timezone: UTC\nroster: class.csv\nsecret: "+quizSecret+"\nexercises:\n  00b: {points: 50}\n")
+	o.run(0, "quiz --students @/out/quizzes --course @/course.yaml")
 	solved := o.solvedQuiz(anna)
-	o.write("in/Anna Berg/quiz.ipynb", solved)
-	o.write("in/Ben Cole/quiz.ipynb", solved)
+	o.write("in/00b/Anna Berg/quiz.ipynb", solved)
+	o.write("in/00b/Ben Cole/quiz.ipynb", solved)
 
-	table, said := o.run(1, "grade @/in --course @/course.yaml --table --feedback @/pages")
-	o.has(table, "00b-graded-quiz", "anna@example.org;48\n", "ben@example.org;\n")
+	table, said := o.gradeQuizzes()
+	o.has(table, "00b-graded-quiz", "anna@example.org,48\n", "ben@example.org,\n")
 	o.has(said, "it was written for Anna Berg, 17", "but handed in as Ben Cole, 18")
-	pages, _ := filepath.Glob(o.path("pages/students/*.html"))
+	pages, _ := filepath.Glob(o.path("out/students/*.html"))
 	if len(pages) != 2 {
 		t.Fatal(pages)
 	}
@@ -68,21 +67,11 @@ func TestAGradedQuiz(t *testing.T) {
 		o.lacks(html.UnescapeString(o.read(pages[1])), q.Explanation)
 	}
 
-	o.write("other.csv", "id,name,email\n901,Anna Berg-Roth,ANNA@example.org\n17,Ben Cole,ben@example.org\n")
-	o.write("again/901/quiz.ipynb", solved)
-	o.write("again/17/quiz.ipynb", solved)
-	table, _ = o.run(1, "grade @/again --roster @/other.csv --table --secret "+quizSecret)
-	o.has(table, "ANNA@example.org,96\n", "ben@example.org,\n")
-
-	o.write("team.yaml", o.read(o.path("course.yaml"))+"teams:\n  red: [17, 18]\n")
 	o.write("team/17/quiz.ipynb", solved)
-	table, _ = o.run(1, "grade @/team --course @/team.yaml --table")
-	o.has(table, "anna@example.org;48\n", "ben@example.org;\n")
-
-	_, said = o.run(1, "grade @/in --csv --secret "+quizSecret)
+	_, said = o.run(1, "grade @/in/00b --csv --secret "+quizSecret)
 	o.has(said, "Ben Cole/quiz.ipynb: This quiz was written for Anna Berg (17), whom its path does not name.")
 	o.lacks(said, "Anna Berg/quiz.ipynb")
-	_, said = o.run(1, "grade @/in --csv --secret another")
+	_, said = o.run(1, "grade @/in/00b --csv --secret another")
 	o.has(said, "0 judged", "written with another secret")
 	card, _ := o.run(1, "grade @/team/17/quiz.ipynb")
 	o.has(strings.Join(strings.Fields(card), " "), "only with the instructor's secret", "no readable answer yet: 1.")
@@ -134,18 +123,13 @@ func TestAnAddedExerciseDoesNotCountSilently(t *testing.T) {
 		o.write("in/"+student+"/04b-lamport-clock.ipynb", o.read(filepath.Join(clone, "solutions", "04b-lamport-clock.ipynb")))
 	}
 	o.write("unlisted.yaml", "late: {percent_per_day: 10}\n")
-	for _, flags := range []string{"--table", "--junit --course @/unlisted.yaml"} {
+	for _, flags := range []string{"--csv", "--junit --course @/unlisted.yaml"} {
 		out, said := o.run(0, "grade @/in "+flags)
 		o.has(out, "00a-quiz")
 		o.has(said, note)
 	}
 	o.write("listed.yaml", "exercises:\n  04b: {points: 20}\n")
-	table, said := o.run(0, "grade @/in --table --course @/listed.yaml")
-	if table != "student_id,04b-lamport-clock\nanna,20\nben,20\n" {
-		t.Errorf("the table of a course that lists its exercises has changed:\n%s", table)
-	}
-	o.has(said, "00a is not among the exercises of this run")
-	_, said = o.run(0, "grade @/in --table --exercise 00a,04b")
+	_, said := o.run(0, "grade @/in --csv --exercise 00a,04b")
 	o.lacks(said, note)
 	steps, said := o.run(0, "release --nbgrader @/all")
 	o.has(steps, "lab --instructor\n", "/all && nbgrader generate_assignment 00c-warm-up")
@@ -164,10 +148,10 @@ func TestAddedExercisesAreAnnounced(t *testing.T) {
 		if !slices.Contains(released, number) && !slices.Contains(addedExercises(), number) {
 			continue // an instructor's own
 		}
-		reports := []verdict.Report{{Exercise: e.Name}}
+		reports := []verdict.Verdict{{Exercise: e.Name}}
 		var unnamed, named strings.Builder
-		noteAddedInGrades(&unnamed, &gradebook.Book{}, reports)
-		noteAddedInGrades(&named, &gradebook.Book{Options: gradebook.Options{Course: coursefile.Course{Exercises: []coursefile.Exercise{{Name: e.Name}}}}}, reports)
+		noteAddedInGrades(&unnamed, nil, reports)
+		noteAddedInGrades(&named, []string{e.Name}, reports)
 		if strings.Contains(unnamed.String(), number) == slices.Contains(released, number) || named.Len() > 0 {
 			t.Errorf("%s: %q without a list, and %q with one", e.Name, &unnamed, &named)
 		}

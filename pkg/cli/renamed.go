@@ -13,7 +13,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
-	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
@@ -37,7 +37,7 @@ func workPaths(h setup.Home) map[string]string {
 		if err != nil {
 			continue
 		}
-		e, err := verdict.Identify(other, course.Exercises)
+		e, err := collect.Identify(other, course.Exercises)
 		if err != nil || paths[e.Name] == notebookOf(h, e.Name) {
 			continue
 		}

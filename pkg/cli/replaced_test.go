@@ -49,7 +49,5 @@ func TestForgottenCopyIsNamed(t *testing.T) {
 		c.ExecutionCount = 20 + i + 1
 	}
 	write()
-	pages := filepath.Join(t.TempDir(), "pages")
-	said(t, 1, "grade", dir, "--feedback", pages)
-	expect(readText(t, filepath.Join(pages, "students", "ada.html")), fmt.Sprintf("cell [%d]", 20+answer), fmt.Sprintf("cell [%d]", 20+len(code)))
+	expect(said(t, 1, "grade", dir, "--json"), fmt.Sprintf("cell [%d]", 20+answer), fmt.Sprintf("cell [%d]", 20+len(code)))
 }

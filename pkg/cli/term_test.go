@@ -112,34 +112,33 @@ func TestTerm(t *testing.T) {
 	right := o.read(filepath.Join(clone, "solutions/04b-lamport-clock.ipynb"))
 	flawed := strings.Replace(right, "env.Disk().Sync()", "", 1) // earns 40 of 50
 	for folder, text := range map[string]string{"Ann Ax_11": flawed, "Ben Bo_12": right, "Cem Cu_13": right, "Di Du_14": right} {
-		o.write("in/week1/"+folder+"_assignsubmission_file/04b-lamport-clock.ipynb", text)
+		o.write("in/04b/week1/"+folder+"_assignsubmission_file/04b-lamport-clock.ipynb", text)
 	}
-	o.write("in/week1/Ann Ax_11_assignsubmission_file/04c-vector-clock.ipynb", o.read(o.path("handout/exercises/04c-vector-clock.ipynb")))
+	o.write("in/04b/week1/Ann Ax_11_assignsubmission_file/04c-vector-clock.ipynb", o.read(o.path("handout/exercises/04c-vector-clock.ipynb")))
 	const onTime, late = `"Tuesday, November 3, 2026, 11:30 PM"`, `"Thursday, November 5, 2026, 9:15 PM"`
 	o.write("week1.csv", "Identifier,Full name,Email address,Grade,Maximum grade,Last modified (submission)\n"+
 		"Participant 11,Ann Ax,ann@example.org,,10.00,"+onTime+"\nParticipant 12,Ben Bo,ben@example.org,,10.00,"+late+"\nParticipant 13,Cem Cu,cem@example.org,,10.00,"+late+
 		"\nParticipant 14,Di Du,di@example.org,,10.00,"+onTime+"\nParticipant 15,=Eve Ek,eve@example.org,,10.00,-\n")
-	table, said := o.run(1, "grade @/in/week1 --roster @/week1.csv --table --feedback @/pages"+course)
-	o.has(table, "ann@example.org,8,", "ben@example.org,8,", "cem@example.org,10,", "di@example.org,10,", "'=Eve Ek,eve@example.org,10,")
-	o.has(said, "1 student lost points for lateness: Ben Bo", "untouched notebooks of 04c are left out", "moodle-feedback.zip")
-	o.has(o.read(o.path("pages/students/Ben-Bo.html")), "40 of 50 points,", "handed in on 2026-11-05 21:15 EST", "the deadline was 2026-11-03 23:59 EST", "for 2 days is 10 points")
-	o.has(o.read(o.path("pages/class.html")), "100 %: Ben Bo and the published solution", "100 %: team red and the published solution")
-	archive, err := zip.OpenReader(o.path("pages/moodle-feedback.zip"))
+	o.run(0, "class @")
+	o.has(o.read(o.path("out/upload/moodle-04b.csv")), "ann@example.org,8", "ben@example.org,8", "cem@example.org,10", "di@example.org,10", "'=Eve Ek,eve@example.org,10")
+	o.has(o.read(o.path("out/students/Ben-Bo.html")), "40 of 50 points,", "handed in on 2026-11-05 21:15 EST", "the deadline was 2026-11-03 23:59 EST", "for 2 days is 10 points")
+	o.has(o.read(o.path("out/class.html")), "100 %: Ben Bo and the published solution", "100 %: team red and the published solution")
+	archive, err := zip.OpenReader(o.path("out/upload/moodle-feedback-04b.zip"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer archive.Close()
 	page, _ := fs.ReadFile(archive, "=Eve Ek_15_assignsubmission_file_/feedback.html")
 	o.has(string(page), "all 50 points", "Handed in by the team red.")
-	o.keepsSecret(os.DirFS(o.path("pages/students")))
+	o.keepsSecret(os.DirFS(o.path("out/students")))
 
 	// Ann appeals. Her notebook is graded alone with the same runs, and she gets points by hand.
 	var card bytes.Buffer
-	Main([]string{"grade", o.path("in/week1/Ann Ax_11_assignsubmission_file/04b-lamport-clock.ipynb"), "--course", o.path("course.yaml")}, &card, io.Discard)
+	Main([]string{"grade", o.path("in/04b/week1/Ann Ax_11_assignsubmission_file/04b-lamport-clock.ipynb"), "--course", o.path("course.yaml")}, &card, io.Discard)
 	if o.has(card.String(), "40 of 50 points.", "--secret WORD"); strings.Contains(card.String(), "nothing was handed in") {
 		t.Error(&card)
 	}
-	o.write("by-hand.csv", strings.Replace(o.read(o.path("by-hand.csv")), "04b-lamport-clock,,,Ann Ax", "04b-lamport-clock,+2.5,Well argued.,Ann Ax", 1))
+	o.write("by-hand.csv", strings.Replace(o.read(o.path("by-hand.csv")), "Ann Ax,04b-lamport-clock,,,", "Ann Ax,04b-lamport-clock,,2.5,Well argued.", 1))
 
 	// Ben's commit is on time in New York but not in UTC. Two weeks later he starts over. Cem is a day late.
 	solved, blank := o.read(filepath.Join(clone, "solutions/04c-vector-clock.ipynb")), o.read(o.path("handout/exercises/04c-vector-clock.ipynb"))
@@ -149,24 +148,20 @@ func TestTerm(t *testing.T) {
 	o.commit("cem", solved, "2026-11-18T12:00:00Z")
 	o.commit("red", solved, "2026-11-17T12:00:00Z")
 
-	table, said = o.run(1, "grade @/in --table"+course)
-	if want := "ID;Name;E-Mail;04b-lamport-clock;04c-vector-clock;Final Points\ns1;Ann Ax;ann@example.org;42.5;0;42.5\ns2;Ben Bo;ben@example.org;40;100;140\n" +
-		"s3;Cem Cu;cem@example.org;50;90;140\ns4;Di Du;di@example.org;50;100;150\ns5;'=Eve Ek;eve@example.org;50;100;150\n"; table != want {
-		t.Errorf("the final table is\n%s%s", table, said)
-	}
-	o.has(said, "2 students lost points for lateness: Ben Bo, Cem Cu", "gives Ann Ax 42.5 of 50 points in 04b-lamport-clock instead of 40")
+	o.run(0, "class @")
+	o.has(o.read(o.path("out/grades.csv")), "ann@example.org,42.5,,42.5\n", "ben@example.org,40,100,140\n", "cem@example.org,50,90,140\n", "di@example.org,50,100,150\n", "eve@example.org,50,100,150\n")
 
-	otherRules := strings.NewReplacer("percent_per_day: 10", "percent_per_day: 20", "2026-11-17", "2026-11-30", "by_hand: by-hand.csv\n", "")
+	otherRules := strings.NewReplacer("percent_per_day: 10", "percent_per_day: 20", "2026-11-17", "2026-11-30")
 	o.write("course.yaml", otherRules.Replace(fmt.Sprintf(termCourse, pinned)))
-	table, _ = o.run(1, "grade @/in --table"+course)
-	o.has(table, "ann@example.org;40;0;40\n", "ben@example.org;30;100;130\n", "cem@example.org;50;100;150\n")
+	o.run(0, "class @")
+	o.has(o.read(o.path("out/grades.csv")), "ben@example.org,30,100,130\n", "cem@example.org,50,100,150\n")
 }
 
 func (o office) commit(student, notebook, when string) {
-	o.write("in/week2/"+student+"/04c-vector-clock.ipynb", notebook)
+	o.write("in/repositories/"+student+"/04c-vector-clock.ipynb", notebook)
 	for _, command := range []string{"init -q", "add -A", "-c user.name=a -c user.email=a@example.org -c gc.auto=0 commit -qm work"} {
 		git := exec.Command("git", strings.Fields(command)...)
-		git.Dir, git.Env = o.path("in/week2/"+student), append(os.Environ(), "GIT_COMMITTER_DATE="+when)
+		git.Dir, git.Env = o.path("in/repositories/"+student), append(os.Environ(), "GIT_COMMITTER_DATE="+when)
 		if out, err := git.CombinedOutput(); err != nil {
 			o.Fatalf("git %s: %v\n%s", command, err, out)
 		}

@@ -86,7 +86,7 @@ func TestRenamedExerciseStillCounts(t *testing.T) {
 	if paths, err := submissions([]string{"03a"}); err != nil || paths[0] != renamed {
 		t.Errorf("grade 03a takes %q, %v", paths, err)
 	}
-	if err := keepScores(h, []verdict.Report{{Exercise: "03a-exactly-once", Submission: renamed, Score: 60, MaxScore: 100}}); err != nil {
+	if err := keepScores(h, []verdict.Verdict{{Exercise: "03a-exactly-once", Submission: renamed, Score: 60, MaxScore: 100}}); err != nil {
 		t.Fatal(err)
 	}
 	if found, first := listedHere(t); first.Path != renamed || first.Best != 60 || found.Next != first.Name {

@@ -20,7 +20,7 @@ import (
 // addWarnings adds to a report's note what the cell of its first failed check would warn of.
 // That needs go/types, which has no limits, so it is done only for a student's own notebook.
 // The grade is complete without warnings, so any error only leaves them out.
-func addWarnings(ctx context.Context, h setup.Home, r *verdict.Report) {
+func addWarnings(ctx context.Context, h setup.Home, r *verdict.Verdict) {
 	failed := firstFailed(*r)
 	if failed == "" || r.Error != "" || !isOwn(h, workPaths(h), *r) {
 		return

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/course"
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
@@ -49,7 +50,7 @@ func TestAFailingGradeHasTheWarningsOfACheckCell(t *testing.T) {
 		path         string
 		passed, want bool
 	}{{own, false, true}, {own, true, false}, {other, false, false}} {
-		r := verdict.Report{Exercise: lockExercise, Submission: c.path, Checks: []verdict.Check{{Name: "prevote", Passed: c.passed}}}
+		r := verdict.Verdict{Exercise: lockExercise, Submission: c.path, Checks: []verdict.Check{{Name: "prevote", Passed: c.passed}}}
 		addWarnings(t.Context(), h, &r)
 		if strings.Contains(r.Note, "`consider` gets a copy") != c.want {
 			t.Errorf("%+v: the note is %q", c, r.Note)
@@ -65,7 +66,7 @@ func TestAValueReceiverIsNamedInPlaceOfAGuess(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	reports, err := g.Grade(t.Context(), []verdict.Submission{{Name: own, Path: own}, {Name: other, Path: other}})
+	reports, err := g.Grade(t.Context(), []collect.Submission{{Name: own, Path: own}, {Name: other, Path: other}})
 	if err != nil {
 		t.Fatal(err)
 	}

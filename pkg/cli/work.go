@@ -13,7 +13,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
-	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
@@ -48,7 +48,7 @@ func chosen(args []string) (h setup.Home, p progress, w work, err error) {
 func meant(h setup.Home, arg string) (work, error) {
 	info, err := os.Stat(arg)
 	if err == nil && !info.IsDir() {
-		e, err := verdict.Identify(arg, gradable)
+		e, err := collect.Identify(arg, gradable)
 		return work{e, arg}, err
 	}
 	if filepath.Ext(arg) == release.NotebookFile {

@@ -14,6 +14,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/coin/fullnode"
 	"github.com/faultline-go/faultline/pkg/exercise/coin/wallet"
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
@@ -258,7 +259,7 @@ func TestTheGraderLeadsToTheLedger(t *testing.T) {
 			handedIn := project(t.TempDir())
 			handedIn.write(t, partA, readNotebook(t, layout.Blank, partA))
 			handedIn.write(t, "ann", c.n)
-			reports, err := g.Grade(t.Context(), []verdict.Submission{{Path: handedIn.path("ann")}})
+			reports, err := g.Grade(t.Context(), []collect.Submission{{Path: handedIn.path("ann")}})
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -13,6 +13,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
@@ -50,7 +51,7 @@ func judgeQuiz(t *testing.T, root, folder string, e *exercise.Exercise) (results
 	if err != nil {
 		t.Fatal(err)
 	}
-	reports, err := g.Grade(t.Context(), []verdict.Submission{{Path: filepath.Join(root, folder, e.Name+release.NotebookFile)}})
+	reports, err := g.Grade(t.Context(), []collect.Submission{{Path: filepath.Join(root, folder, e.Name+release.NotebookFile)}})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/coin/wallet"
 	"github.com/faultline-go/faultline/pkg/exercise/lamportclock"
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
@@ -52,7 +53,7 @@ func TestGradesSurviveMergesAndDeletedStandIns(t *testing.T) {
 		{withoutCells(p.later(t, partC), "your-ledger"), 100, []string{"`type Ledger struct{ coin.StandIn }`", "original name and folder."}},
 	} {
 		p.write(t, "mine", c.n)
-		reports, err := g.Grade(t.Context(), []verdict.Submission{{Path: p.path("mine")}})
+		reports, err := g.Grade(t.Context(), []collect.Submission{{Path: p.path("mine")}})
 		if err != nil {
 			t.Fatal(err)
 		}

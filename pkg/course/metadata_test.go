@@ -16,6 +16,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise/coin/wallet"
 	"github.com/faultline-go/faultline/pkg/exercise/warmup"
 	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/pytools"
@@ -154,7 +155,7 @@ func TestTheTextSaysWhatTheMetadataSays(t *testing.T) {
 	folder := project(t.TempDir())
 	for _, e := range Exercises {
 		folder.write(t, "mine", strip(readNotebook(t, layout.Blank, e.Name)))
-		if got, err := verdict.Identify(folder.path("mine"), Exercises); got != e {
+		if got, err := collect.Identify(folder.path("mine"), Exercises); got != e {
 			t.Errorf("%s is not recognised: %v", e.Name, err)
 		}
 		if quiz.Is(e) {
@@ -243,10 +244,10 @@ func TestGradesSurviveNotebookTools(t *testing.T) {
 	const convert = "jupytext -q --to md *.ipynb && rm *.ipynb && jupytext -q --to ipynb *.md"
 	for _, script := range []string{"nb-clean clean *.ipynb", "nbstripout *.ipynb", convert, "nb-clean clean *.ipynb && " + convert} {
 		handedIn := project(t.TempDir())
-		var submissions []verdict.Submission
+		var submissions []collect.Submission
 		for i, n := range []*notebook.Notebook{p.later(t, "unused"), answered, p.later(t, partB), readNotebook(t, layout.Blank, warmup.Exercise.Name)} {
 			handedIn.write(t, fmt.Sprint(i), n)
-			submissions = append(submissions, verdict.Submission{Path: handedIn.path(fmt.Sprint(i))})
+			submissions = append(submissions, collect.Submission{Path: handedIn.path(fmt.Sprint(i))})
 		}
 		handedIn.write(t, "graded", graded)
 		cmd := exec.Command("sh", "-c", script)
@@ -254,7 +255,7 @@ func TestGradesSurviveNotebookTools(t *testing.T) {
 		if out, err := cmd.CombinedOutput(); err != nil {
 			t.Fatalf("%s: %v\n%s", script, err, out)
 		}
-		marked, err := examiner.Grade(t.Context(), []verdict.Submission{{Path: handedIn.path("graded")}})
+		marked, err := examiner.Grade(t.Context(), []collect.Submission{{Path: handedIn.path("graded")}})
 		if r := marked[0]; err != nil || !r.Full() || *r.Quiz.Student != *z.Student {
 			t.Errorf("after %s, the graded quiz has %d points: %s %v", script, r.Score, r.Error, err)
 		}

@@ -13,6 +13,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/internal/library/steps"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
@@ -269,7 +270,7 @@ func TestTheGraderBlamesOnlyPlaceholdersThatCanBeTheCause(t *testing.T) {
 				t.Fatal(err)
 			}
 			path := halfFinished(t, e, c.check, c.replacements)
-			reports, err := g.Grade(t.Context(), []verdict.Submission{{Name: path, Path: path}})
+			reports, err := g.Grade(t.Context(), []collect.Submission{{Name: path, Path: path}})
 			if err != nil || reports[0].Error != "" {
 				t.Fatal(err, reports)
 			}

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
@@ -69,20 +70,20 @@ func gradeRelease(t *testing.T, release string) {
 					}
 				}
 			}
-			if v := report.Verdict(); v.Score() != want {
+			if v := report.Shown(); v.Score() != want {
 				t.Errorf("it earns %d points: %s %+v", v.Score(), v.Problem, v.Results)
 			}
 		})
 	}
 }
 
-func gradeText(t *testing.T, g *verdict.Grader, name string, text []byte) verdict.Report {
+func gradeText(t *testing.T, g *verdict.Grader, name string, text []byte) verdict.Verdict {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), name+".ipynb")
 	if err := os.WriteFile(path, text, 0o644); err != nil {
 		t.Fatal(err)
 	}
-	reports, err := g.Grade(t.Context(), []verdict.Submission{{Name: path, Path: path}})
+	reports, err := g.Grade(t.Context(), []collect.Submission{{Name: path, Path: path}})
 	if err != nil {
 		t.Fatal(err)
 	}

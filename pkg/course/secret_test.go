@@ -11,6 +11,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
@@ -33,7 +34,7 @@ func TestSecret(t *testing.T) {
 	judged := func(t *testing.T, path, secret string) []verdict.Check {
 		t.Helper()
 		g.Secret = secret
-		reports, err := g.Grade(t.Context(), []verdict.Submission{{Path: path}})
+		reports, err := g.Grade(t.Context(), []collect.Submission{{Path: path}})
 		if err != nil || reports[0].Error != "" {
 			t.Fatalf("%v %s", err, reports[0].Error)
 		}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
@@ -47,7 +48,7 @@ func TestOneSlipIsChargedOnce(t *testing.T) {
 	for _, s := range slices.Concat(slips[:1], sample.Of(t, slips[1:])) {
 		t.Run(s.name, func(t *testing.T) {
 			path := s.write(t)
-			reports, err := g.Grade(t.Context(), []verdict.Submission{{Name: path, Path: path}})
+			reports, err := g.Grade(t.Context(), []collect.Submission{{Name: path, Path: path}})
 			if err != nil {
 				t.Fatal(err)
 			}

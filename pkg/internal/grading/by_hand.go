@@ -3,7 +3,6 @@ package grading
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
 	"github.com/faultline-go/faultline/pkg/internal/grading/coursefile"
@@ -11,126 +10,90 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/grading/report"
 	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
-	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 )
 
-// HandFile is a file of points by hand.
-type HandFile struct {
-	Path       string
-	Remembered bool // an earlier run has used it for these submissions
-	Marks      report.Marks
+// handFile is the table of points by hand.
+type handFile struct {
+	Path  string
+	Marks gradebook.Marks
 }
 
-// mergeByHand returns the lines of all files, with each student named as in the reports.
-// If two files give points for the same work, the first file counts.
-func (r *Run) mergeByHand(files []HandFile) (merged report.Marks, err error) {
-	book, graded := r.Book, map[string]bool{}
-	for _, report := range r.checked {
-		graded[report.Exercise] = true
+// giveByHand applies the lines of the table.
+func (c *Class) giveByHand(file handFile) (err error) {
+	if c.marks, err = c.usableLines(file); err != nil {
+		return err
 	}
-	type place struct {
-		path  string
-		line  int
-		index int // into merged
-	}
-	given := map[[2]string]place{}
-	for _, file := range files {
-		var used report.Marks
-		var ungraded []string
-		for _, m := range file.Marks {
-			answered, share, isWritten := book.WrittenShare(m.Exercise)
-			if isWritten && !(graded[answered] && r.acceptsMark(file, m, share)) || r.mayBeMisplaced(file, m) {
-				continue
-			}
-			expected := !isWritten && m.Points != nil && book.Expect(m.Exercise)
-			if !graded[m.Exercise] && !isWritten && !expected && !book.TakesOwnCode(m.Exercise) {
-				if r.explainUngraded(file, m) && !slices.Contains(ungraded, m.Exercise) {
-					ungraded = append(ungraded, m.Exercise)
-				}
-				continue
-			}
-			if m.Student, err = studentOf(m, book); err != nil {
-				return nil, fmt.Errorf("%s, line %d: %w", file.Path, m.Line, err)
-			}
-			key := [2]string{m.Student, m.Exercise}
-			switch first, twice := given[key]; {
-			case book.HasLeft(m.Student):
-			case !givesSomething(m):
-				merged = append(merged, m)
-			case !twice:
-				given[key], used = place{file.Path, m.Line, len(merged)}, append(used, m)
-				merged = append(merged, m)
-			case first.path == file.Path:
-				return nil, fmt.Errorf("%s: lines %d and %d are both for %s in %s: leave one", file.Path, first.line, m.Line, m.Student, m.Exercise)
-			case m.Points == nil || merged[first.index].Points == nil: // a comment hides no points
-				used = append(used, m)
-				if m.Points != nil {
-					given[key] = place{file.Path, m.Line, first.index}
-				}
-				merged[first.index] = combine(merged[first.index], m)
-			default:
-				r.Notices.Decide("%s, line %d is not used: %s, line %d is for the same work", file.Path, m.Line, first.path, first.line)
-			}
+	for _, doubt := range c.Book.Doubts(c.marks.Rules()) {
+		c.Notices.Add(doubt.Notices...)
+		for _, student := range doubt.Students {
+			c.question(student, doubt.Exercise)
 		}
-		if ungraded != nil {
-			r.Notices.Decide("%s: the lines for %s are not used, because this run grades only other exercises", file.Path, strings.Join(ungraded, ", "))
-		}
-		r.explainUsed(file, used)
 	}
-	return merged, nil
-}
-
-// explainUngraded reports a line for an exercise that the run does not grade. It returns true
-// instead if the table serves the whole term, so that its lines are not worth listing.
-func (r *Run) explainUngraded(file HandFile, m report.Mark) bool {
-	switch listed := r.Book.Course.Names(); {
-	case !givesSomething(m):
-	case rules.IsOwnCode(m.Exercise):
-		r.Notices.Decide("%s, line %d is not used: this run has no column %s, because it does not grade that exercise or fills in a worksheet", file.Path, m.Line, m.Exercise)
-	case len(listed) > 0 && !slices.Contains(listed, m.Exercise):
-		r.Notices.Decide("%s, line %d is not used: %s is not among the exercises of the course file", file.Path, m.Line, m.Exercise)
-	case file.Remembered:
-	case r.Book.Course.Path == "":
-		r.Notices.Decide("%s, line %d is not used: %s is not graded in this run", file.Path, m.Line, m.Exercise)
-	default:
-		return r.Book.WholeClass
-	}
-	return false
-}
-
-// explainUsed reports what may be surprising about the lines of a file that give something.
-func (r *Run) explainUsed(file HandFile, used report.Marks) {
-	if file.Remembered && len(used) > 0 {
-		r.Notices.Note("using the points by hand in %s, as an earlier run on these submissions did (rename the file to leave them out)", file.Path)
-	}
+	c.Reports = report.OfGrades(c.Book, c.marks)
+	used := slices.DeleteFunc(slices.Clone(c.marks), gradebook.Mark.IsEmpty)
 	if slices.ContainsFunc(used, adjustsBySign) {
-		r.Notices.Note("%s: points with a sign, such as +5, adjust the result; only points without a sign replace it; spreadsheets drop the +, so prefer a column called bonus", file.Path)
+		c.Notices.Note("%s: points with a sign, such as +5, adjust the result; only points without a sign replace it; spreadsheets drop the +, so prefer a column called bonus", file.Path)
 	}
-	if r.Book.WholeClass || len(r.checked) > 1 {
-		for _, m := range (report.Class{Reports: r.Book.Reports(asRules(used)), Marks: used}).Unused() {
-			r.Notices.Decide("%s, line %d is not used: %s", file.Path, m.Line, whyUnused(m, r.Book.Course))
+	for _, m := range (report.Class{Reports: c.Reports, Marks: used}).Unused() {
+		c.Notices.Decide("%s, line %d is not used: %s", file.Path, m.Line, whyUnused(m, c.plan))
+	}
+	c.Notices.Add(changesByHand(c.marks, c.checked, c.Reports)...)
+	return nil
+}
+
+// usableLines returns the lines that can count, with each student named as in the reports.
+func (c *Class) usableLines(file handFile) (usable gradebook.Marks, err error) {
+	for _, m := range file.Marks {
+		if m.Points != nil {
+			c.Book.Expect(m.Exercise)
 		}
+	}
+	given := map[[2]string]int{} // the number of each line
+	for _, m := range file.Marks {
+		answered, share, isWritten := c.Book.WrittenShare(m.Exercise)
+		if isWritten && !(c.Book.IsAssigned(answered) && c.acceptsMark(file, m, share)) || c.mayBeMisplaced(file, m) {
+			continue
+		}
+		if !isWritten && !c.Book.IsAssigned(m.Exercise) && !c.Book.TakesOwnCode(m.Exercise) {
+			c.explainUngraded(file, m)
+			continue
+		}
+		if m.Student, err = studentOf(m, c.Book); err != nil {
+			return nil, fmt.Errorf("%s, line %d: %w", file.Path, m.Line, err)
+		}
+		key := [2]string{m.Student, m.Exercise}
+		switch first, twice := given[key]; {
+		case c.Book.HasLeft(m.Student):
+			continue
+		case m.IsEmpty():
+		case twice:
+			return nil, fmt.Errorf("%s: lines %d and %d are both for %s in %s: leave one", file.Path, first, m.Line, m.Student, m.Exercise)
+		default:
+			given[key] = m.Line
+		}
+		usable = append(usable, m)
+	}
+	return usable, nil
+}
+
+// explainUngraded reports a line for an exercise that has no grades.
+func (c *Class) explainUngraded(file handFile, m gradebook.Mark) {
+	switch {
+	case m.IsEmpty():
+	case rules.IsOwnCode(m.Exercise):
+		c.Notices.Decide("%s, line %d is not used: there is no column %s, because that exercise has no grades yet", file.Path, m.Line, m.Exercise)
+	case !slices.Contains(c.plan.Names(), m.Exercise):
+		c.Notices.Decide("%s, line %d is not used: %s is not among the exercises of the course file", file.Path, m.Line, m.Exercise)
 	}
 }
 
 // adjustsBySign reports whether a line changes a result through points with a sign, and has no bonus.
-func adjustsBySign(m report.Mark) bool {
-	return m.Relative && rules.BonusOf(m) == 0 && (*m.Points != 0 || m.Fraction != 0)
-}
-
-// combine joins two lines for the same work, of which at most one gives points.
-func combine(first, second report.Mark) report.Mark {
-	if first.Points == nil {
-		first, second = second, first
-	}
-	if second.Comment != first.Comment {
-		first.Comment = strings.TrimSpace(first.Comment + "\n" + second.Comment)
-	}
-	return first
+func adjustsBySign(m gradebook.Mark) bool {
+	return m.Relative && m.Bonus == 0 && (*m.Points != 0 || m.Fraction != 0)
 }
 
 // whyUnused explains why a line fits no report.
-func whyUnused(m report.Mark, plan coursefile.Course) string {
+func whyUnused(m gradebook.Mark, plan coursefile.Course) string {
 	switch isTeam := slices.ContainsFunc(plan.Teams, func(t coursefile.Team) bool { return t.Name.Text == m.Student }); {
 	case isTeam && m.Exercise == quiz.Graded.Name:
 		return fmt.Sprintf("%q is a team, and the graded quiz is individual; write a line for each member", m.Student)
@@ -140,29 +103,17 @@ func whyUnused(m report.Mark, plan coursefile.Course) string {
 	return fmt.Sprintf("%q has no row for %s; write the student as the class list or the folder does", m.Student, m.Exercise)
 }
 
-// asRules returns the lines that give points.
-func asRules(marks report.Marks) (given []rules.Mark) {
-	for _, m := range marks {
-		if m.Points != nil {
-			given = append(given, rules.Mark{Name: m.Student, Exercise: m.Exercise, Points: float64(*m.Points) + m.Fraction, Relative: m.Relative, Excused: m.Excused})
-		}
-	}
-	return given
-}
-
-func givesSomething(m report.Mark) bool { return m.Points != nil || m.Comment != "" }
-
 // studentOf returns the name under which the reports know the student of a line.
-func studentOf(m report.Mark, book *gradebook.Book) (string, error) {
+func studentOf(m gradebook.Mark, book *gradebook.Book) (string, error) {
 	if answered, _, isWritten := book.WrittenShare(m.Exercise); isWritten {
 		m.Exercise = answered
 	}
 	id, known := book.Student(m.Student, m.Exercise)
 	byName, named := book.Student(m.Name, m.Exercise)
 	switch {
-	case givesSomething(m) && book.Ambiguous(m.Student, m.Exercise):
+	case !m.IsEmpty() && book.Ambiguous(m.Student, m.Exercise):
 		return "", fmt.Errorf("%q fits both a group and a student: name the student by e-mail address, or write a line for each member of the group", m.Student)
-	case known && named && id != byName && givesSomething(m):
+	case known && named && id != byName && !m.IsEmpty():
 		return "", fmt.Errorf("%q and %q are different students: correct one of them", m.Student, m.Name)
 	case known:
 		return id, nil
@@ -173,20 +124,17 @@ func studentOf(m report.Mark, book *gradebook.Book) (string, error) {
 }
 
 // changesByHand returns each change that points by hand have made.
-func changesByHand(marks report.Marks, before, after []verdict.Report) (changes rules.Notices) {
-	was := map[[2]string]verdict.Report{}
-	for _, r := range verdict.Best(before) {
+func changesByHand(marks gradebook.Marks, before, after []report.Report) (changes rules.Notices) {
+	was := map[[2]string]report.Report{}
+	for _, r := range before {
 		was[[2]string{r.Student, r.Exercise}] = r
 	}
 	replacing := replacingLines(marks)
-	for _, r := range verdict.Best(after) {
+	for _, r := range after {
 		if !r.ByHand {
 			continue
 		}
-		old, name := was[[2]string{r.Student, r.Exercise}], r.Student
-		if r.From.Who.ID != "" {
-			name = r.From.Who.String()
-		}
+		old, name := was[[2]string{r.Student, r.Exercise}], r.Name()
 		instead := "no score"
 		if old.Judged() {
 			instead = roster.Number(old.Points())
@@ -205,23 +153,4 @@ func changesByHand(marks report.Marks, before, after []verdict.Report) (changes 
 		changes = append(changes, change)
 	}
 	return changes
-}
-
-// Omitted counts the grades of the run for which another table has points that were not given.
-func (r *Run) Omitted(other report.Marks) (count int) {
-	graded, given := map[[2]string]bool{}, asRules(r.marks)
-	for _, report := range r.Reports {
-		graded[[2]string{report.Student, report.Exercise}] = true
-		graded[[2]string{report.Team, report.Exercise}] = true
-	}
-	other = slices.Clone(other)
-	for i := range other {
-		other[i].Student, _ = studentOf(other[i], r.Book)
-	}
-	for _, m := range asRules(other) {
-		if m.Name != "" && graded[[2]string{m.Name, m.Exercise}] && !slices.Contains(given, m) {
-			count++
-		}
-	}
-	return count
 }

@@ -1,3 +1,7 @@
+// Package grading takes submissions to grades, for every command that grades. It prints
+// nothing: its results are reports, files and typed notices.
+//
+// A [Class] takes all steps with the files of a class's folder. [Notebooks] has only verdicts.
 package grading
 
 import (
@@ -5,65 +9,83 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"hash/crc32"
 	"slices"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/internal/grading/coursefile"
 	"github.com/faultline-go/faultline/pkg/internal/grading/folder"
 	"github.com/faultline-go/faultline/pkg/internal/grading/gradebook"
 	"github.com/faultline-go/faultline/pkg/internal/grading/material"
 	"github.com/faultline-go/faultline/pkg/internal/grading/report"
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
+	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
+	"github.com/faultline-go/faultline/pkg/internal/system/convert"
+	"github.com/faultline-go/faultline/pkg/internal/system/shard"
 )
 
 // Class is a run over a class's folder: call [OpenClass], [Class.Judge] and [Class.Publish].
 // Apart from the present time, nothing outside the folder may reach a grade. What a caller adds
 // to the Notices appears on the class page.
 type Class struct {
-	Run
+	Book *gradebook.Book
+	// Reports has one for each student and exercise. Publish adds the points by hand.
+	Reports []report.Report
+	// Notices are what the steps have to say, apart from the Book's notices and the lists'.
+	Notices rules.Notices
 	// Material is what the folder adds to the course, and MaterialNotices are about that.
 	Material        material.Material
 	MaterialNotices rules.Notices
 
-	dir      folder.Folder
-	inbox    folder.Inbox
-	times    folder.Times
-	people   folder.People
-	extended bool              // the table of points by hand has gained its missing lines
-	lost     []string          // the grades that this table gave before it went missing
-	earnings []folder.Earning  // for the next run
-	files    map[string][]byte // for the folder Out
+	dir       folder.Folder
+	plan      coursefile.Course
+	exercises []*exercise.Exercise // with the points that their checks have in this class
+	now       time.Time
+	inventory *collect.Inventory
+	times     folder.Times
+	received  folder.Received
+	people    folder.People
 
-	questioned map[[2]string]bool // see isInQuestion
+	judged, reused int             // notebooks
+	checked        []report.Report // without the points by hand
+	marks          gradebook.Marks
+	extended       bool               // the table of points by hand has gained its missing lines
+	lost           []string           // the grades that this table gave before it went missing
+	questioned     map[[2]string]bool // see isInQuestion
+	earnings       []folder.Earning   // for the next run
+	files          map[string][]byte  // for the folder Out
 }
 
-// OpenClass reads a class's folder. Only the course file changes the exercises' points.
-func OpenClass(dir folder.Folder, plan coursefile.Course, exercises []*exercise.Exercise, now time.Time) (*Class, error) {
-	q, points := Request{Course: plan, WholeClass: true, Now: now}, plan.Points()
+// OpenClass reads a class's folder, and writes nothing. Only the course file changes the exercises' points.
+func OpenClass(ctx context.Context, dir folder.Folder, plan coursefile.Course, exercises []*exercise.Exercise, now time.Time) (*Class, error) {
+	c, points := &Class{dir: dir, plan: plan, now: now, files: map[string][]byte{}}, plan.Points()
 	for _, e := range exercises {
-		q.Exercises = append(q.Exercises, e.Worth(cmp.Or(points[e.Name], e.Max())))
+		c.exercises = append(c.exercises, e.Worth(cmp.Or(points[e.Name], e.Max())))
 	}
-	c := &Class{Run: Run{request: q, lists: rosters{}}, dir: dir, files: map[string][]byte{}}
 	if err := c.completePlan(); err != nil {
 		return nil, err
 	}
 	c.questionDates()
-	return c, c.openBook()
+	return c, c.openBook(ctx)
 }
 
 // completePlan adds the folder's own files to the course file, and refuses settings with
 // which another computer would give other grades.
 func (c *Class) completePlan() error {
-	plan := &c.request.Course
+	plan := &c.plan
 	switch {
 	case plan.Zone == nil || plan.Zone.String() == "Local":
 		return fmt.Errorf("%s has no time zone, so its times would depend on the computer: add a line such as \"timezone: Europe/Berlin\"", plan.Path)
-	case plan.FileTimes:
-		return fmt.Errorf("%s has file_times, but copying a file changes its time: remove that line, and enter the times in %s", plan.Path, folder.TimesFile)
 	case len(plan.Exercises) == 0:
 		return fmt.Errorf("%s lists no exercises: add a line such as \"exercises: [00c, 03a]\"", plan.Path)
+	}
+	for _, e := range plan.Exercises {
+		if rules.DaysLate(c.now, e.Collected) > 0 {
+			return plan.Errorf(e.Line, "%s is collected until %s, which is in the future: write the time of your last download, with its hour", folder.Number(e.Name), rules.Minute(e.Collected))
+		}
 	}
 	for name, setting := range map[string]*coursefile.Value{"roster": &plan.Roster, "by-hand": &plan.ByHand} {
 		found, err := c.dir.One(name+".csv", name+".xlsx")
@@ -83,78 +105,119 @@ func (c *Class) completePlan() error {
 // may be mistyped. An exercise may stay open for a whole term, so that needs no decision.
 func (c *Class) questionDates() {
 	const unusual, longerThanATerm = 90, 180 // days
-	for _, e := range c.request.Course.Exercises {
+	for _, e := range c.plan.Exercises {
 		days, tell := rules.DaysLate(e.Deadline, e.Closes), c.Notices.Note
 		if days > longerThanATerm {
 			tell = c.Notices.Decide
 		}
 		if days > unusual {
 			tell("the deadline of %s (%s) is %d days before it closes (%s): check the year and the month of both in %s",
-				folder.Number(e.Name), rules.Minute(e.Deadline), days, rules.Minute(e.Closes), c.request.Course.Path)
+				folder.Number(e.Name), rules.Minute(e.Deadline), days, rules.Minute(e.Closes), c.plan.Path)
 		}
 	}
 }
 
-func (c *Class) openBook() (err error) {
-	if c.request.Course.Roster.Text == "" {
+func (c *Class) openBook(ctx context.Context) (err error) {
+	o := gradebook.Options{Exercises: c.exercises, Course: c.plan, Now: c.now}
+	if c.plan.Roster.Text == "" {
 		c.Notices.Decide("there is no class list, so students who hand in nothing are not noticed: save it as roster.csv, with a column for the name, the e-mail address or the ID")
-	} else if c.request.Course.Roster.Line == 0 { // there is no line to blame for a mistake in it
-		if _, err := c.lists.read(c.request.Course.Roster.Text); err != nil {
-			return err
-		}
-	}
-	o, err := c.options()
-	if err != nil {
+	} else if o.Roster, err = readList(c.plan, c.plan.Roster); err != nil {
 		return err
 	}
 	if o.Roster.Worksheet() != nil {
-		return fmt.Errorf("%s is the worksheet of one assignment, whose participant numbers do not last: move it into %s, and export the course's participants as the class list", c.request.Course.Roster.Text, c.dir.Path(folder.In))
+		return fmt.Errorf("%s is the worksheet of one assignment, whose participant numbers do not last: move it into the folder of that assignment in %s, and export the course's participants as the class list", c.plan.Roster.Text, c.dir.Path(folder.In))
 	}
-	if c.inbox, err = c.dir.Inbox(); err != nil {
+	listed := slices.DeleteFunc(slices.Clone(c.exercises), func(e *exercise.Exercise) bool { return !slices.Contains(c.plan.Names(), e.Name) })
+	if c.inventory, err = collect.Scan(ctx, c.dir.Path(folder.In), c.exercises, listed, c.plan.Roster.Text, c.plan.ByHand.Text); err != nil {
 		return err
 	}
-	if c.times, err = c.dir.Times(c.request.Exercises); err != nil {
+	if err := c.addNamedWorksheets(); err != nil {
+		return err
+	}
+	if c.times, err = c.dir.Times(c.exercises); err != nil {
+		return err
+	}
+	if c.received, err = c.dir.Received(c.exercises); err != nil {
 		return err
 	}
 	if c.people, err = c.dir.People(o.Roster); err != nil {
 		return err
 	}
-	o.Sheets, o.Exports, o.Times, o.History = c.inbox.Worksheets, c.inbox.Exports, c.times.List, c.people.History
-	if c.Book, err = gradebook.New(o); o.Roster != nil {
-		c.lists[o.Course.Roster.Text] = c.Book.Roster
-	}
-	c.Notices.Add(c.dir.Copies(o.Course.Path, o.Course.Roster.Text, o.Course.ByHand.Text)...)
+	o.Assignments, o.Exports = c.inventory.Assignments, c.inventory.Exports
+	o.Times, o.Received, o.History = c.times.List, c.received.List, c.people.History
+	c.Book, err = gradebook.New(o)
+	c.Notices.Add(c.dir.Copies(c.plan.Path, c.plan.Roster.Text, c.plan.ByHand.Text)...)
 	return err
 }
 
-// Judge enters the verdicts on the folder's submissions into the Book, and records their times.
+// collect returns the submissions to judge.
+func (c *Class) collect(ctx context.Context) ([]collect.Submission, error) {
+	submissions, err := c.inventory.Sort(ctx, c.Book.People(), c.Book.IsTestStudent)
+	if err != nil {
+		return nil, err
+	}
+	for i := range submissions {
+		s := &submissions[i]
+		s.Name, s.Problem = c.dir.Short(s.Name), c.dir.Short(s.Problem)
+	}
+	return c.Book.Revisions(ctx, submissions)
+}
+
+// Judge enters the verdicts on the folder's submissions into the Book, and updates the records.
+// If anything lies in no declared folder, it only writes a script with proposed moves, and fails.
 func (c *Class) Judge(ctx context.Context, judge Judge) error {
-	var reports []verdict.Report
-	if c.inbox.HasWork {
-		submissions, err := c.Collect(ctx, []string{c.dir.Path(folder.In)})
-		if err != nil {
-			return err
-		}
-		submissions = slices.DeleteFunc(submissions, func(s verdict.Submission) bool { return slices.Contains(c.inbox.Tables, s.Path) })
-		for i := range submissions {
-			submissions[i].Name = c.dir.Short(submissions[i].Name)
-		}
-		if reports, err = judge(ctx, c.Book.Class.Exercises, submissions); err != nil {
-			return err
-		}
-	}
-	for i := range reports {
-		r := &reports[i]
-		if r.Error = c.dir.Short(r.Error); r.Clock == "file" {
-			r.HandedIn, r.Clock = time.Time{}, ""
-		}
-	}
-	if err := c.Read(reports); err != nil {
+	if err := c.refuseUndeclared(); err != nil {
 		return err
 	}
-	record := c.Book.Record()
-	for i := range record {
-		record[i].File = c.dir.Short(record[i].File)
+	submissions, err := c.collect(ctx)
+	if err != nil {
+		return err
 	}
-	return errors.Join(c.times.Save(record), c.people.Save())
+	var verdicts []verdict.Verdict
+	if len(submissions) > 0 {
+		if verdicts, err = judge(ctx, c.exercises, submissions); err != nil {
+			return err
+		}
+	}
+	c.judged, c.reused = count(submissions, verdicts)
+	c.Book.Read(submissions, verdicts)
+	c.checked = report.OfGrades(c.Book, nil)
+	c.Reports = c.checked
+	return errors.Join(c.makeFolders(), c.times.Save(c.Book.Record()), c.received.Save(c.Book.Receipts()), c.people.Save())
+}
+
+// count returns how many notebooks needed the sandbox, and how many had a stored verdict.
+func count(submissions []collect.Submission, verdicts []verdict.Verdict) (judged, reused int) {
+	for i, v := range verdicts {
+		switch {
+		case v.Reused:
+			reused++
+		case submissions[i].Kind == collect.Work && len(v.Checks) > 0 && v.Quiz == nil:
+			judged++
+		}
+	}
+	return judged, reused
+}
+
+// Share returns the notebooks that a shard judges, and the number of all. A notebook's content
+// decides its shard, so copies stay together, and new work moves no other notebook.
+func (c *Class) Share(ctx context.Context, s shard.Shard) (own []collect.Submission, all int, err error) {
+	if moves := c.moves(); moves != nil {
+		return nil, 0, fmt.Errorf("%s lies in no assignment's folder: run class once without --shard, and follow its advice", sandbox.Shown(c.dir.Path(moves[0].From)))
+	}
+	submissions, err := c.collect(ctx)
+	for _, one := range submissions {
+		if one.Kind != collect.Work || one.Problem != "" {
+			continue
+		}
+		if all++; s.Owns(int(crc32.ChecksumIEEE([]byte(one.Content())) >> 1)) {
+			own = append(own, one)
+		}
+	}
+	return own, all, err
+}
+
+// Broken returns an error if the grader itself has failed on any of the class's submissions.
+func (c *Class) Broken() error {
+	return Broken(convert.All(c.Book.Attempts, func(w gradebook.Attempt) verdict.Verdict { return w.Verdict }))
 }

@@ -1,16 +1,10 @@
 package grading
 
 import (
-	"cmp"
 	"os"
-	"slices"
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/grading/coursefile"
-	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
-	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
-	"github.com/faultline-go/faultline/pkg/internal/system/convert"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
@@ -37,7 +31,7 @@ func TestARegradeOnThePlatformIsKeptUntilItIsDecided(t *testing.T) {
 }
 
 func TestARegradeIsKeptIfTheOrderOfExportsIsUnknown(t *testing.T) {
-	for _, names := range [][2]string{{"in/a.csv", "in/b.csv"}, {"in/b.csv", "in/a.csv"}} {
+	for _, names := range [][2]string{{"in/gradebooks/a.csv", "in/gradebooks/b.csv"}, {"in/gradebooks/b.csv", "in/gradebooks/a.csv"}} {
 		s := newSchool(t, true).firstWeek()
 		s.write(names[0], s.export())
 		s.enter(2, "9.5")
@@ -118,7 +112,7 @@ func TestTheNumberFollowsANewNameAndAddress(t *testing.T) {
 		"old roster": func(s *school) { s.downloadWork() },
 		"replaced table": func(s *school) {
 			s.saveRoster()
-			s.remove("in/*.csv")
+			s.remove("in/*/*.csv")
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -187,7 +181,7 @@ func TestDatesThatASpreadsheetHasChanged(t *testing.T) {
 	if s.expect("10|7|9|0"); s.read("times.csv") != recorded {
 		t.Errorf("the worksheet has not restored the times:\n%s", s.read("times.csv"))
 	}
-	s.write("in/Dev Dogwood/"+warmUp+".ipynb", earning(8))
+	s.write("in/00c/Dev Dogwood/"+warmUp+".ipynb", earning(8))
 	s.expect("10|7|9|", "Dev Dogwood")
 	for _, unclear := range []string{"11/5/2025 9:30", "Wednesday"} {
 		s.edit("times.csv", `(s4@example.org,00c-warm-up),[^,]*`, "$1,"+unclear)
@@ -239,57 +233,26 @@ func TestAContradictedTimeIsReported(t *testing.T) {
 	s.expect("10|10|9|0")
 }
 
-func TestOurBlankQuizzesAreNoSubmissions(t *testing.T) {
+func TestOurBlankQuizzesAreRefused(t *testing.T) {
 	sample.Slow(t)
-	s := newSchool(t, false)
+	s := newSchool(t, false).firstWeek()
 	s.write("course.yaml", courseText+"  00b: {deadline: 2025-11-24, closes: 2025-12-24}\n")
-	s.downloadWork()
-	s.downloadTable()
-	s.expect("10|7|9|0", "00b is due")
-	before, blank := s.read("out/grades.csv"), s.read("out/quizzes/s1@example.org/00b-graded-quiz.ipynb")
-	s.must(os.CopyFS(s.dir.Path("in/quizzes"), os.DirFS(s.dir.Path("out/quizzes"))))
-	s.write("in/unpacked/Ada Alder_9001"+archiveSuffix+"/00b-graded-quiz.ipynb", blank)
-	if s.expect("10|7|9|0", "00b is due"); s.read("out/grades.csv") != before {
-		t.Errorf("the blank quizzes have grades:\n%s", s.read("out/grades.csv"))
-	}
-	s.write("in/Ada Alder/00b-graded-quiz.ipynb", blank)
+	s.expect("10|7|9|0")
+	s.must(os.CopyFS(s.dir.Path("in/00b/quizzes"), os.DirFS(s.dir.Path("out/quizzes"))))
+	s.expect("10|7|9|0", "in/00b/quizzes is refused", "00b is unknown")
+	s.remove("in/00b/quizzes")
+	s.write("in/00b/Ada Alder/00b-graded-quiz.ipynb", s.read("out/quizzes/s1@example.org/00b-graded-quiz.ipynb"))
 	s.expect("10|7|9|0", "Ada Alder: 00b")
-}
-
-func TestNobodyIsAskedForTheTimeOfASingleNotebook(t *testing.T) {
-	s := newSchool(t, false)
-	for i, name := range []string{"Ada Alder", "Bo Birch"} {
-		s.write("in/"+name+"/"+warmUp+".ipynb", earning(7))
-		plan, err := coursefile.Read(s.dir.Path("course.yaml"), exercises)
-		s.must(err)
-		run, err := Open(Request{Course: plan, Exercises: exercises, Now: november(30, 0)})
-		s.must(err)
-		submissions, err := run.Collect(t.Context(), []string{s.dir.Path("in")})
-		s.must(err)
-		verdicts, err := judge(t.Context(), exercises, submissions)
-		s.must(cmp.Or(err, run.Read(verdicts), run.GiveByHand(nil)))
-		if said := run.Book.Notices.String(); strings.Contains(said, "no late days are counted") != (i > 0) {
-			t.Errorf("with %d notebooks, the notices are %q", i+1, said)
-		}
-	}
 }
 
 func TestOnlyAnEmptyFolderEarnsZero(t *testing.T) {
 	s := newSchool(t, false)
-	s.write("nothing late/ann/"+warmUp+".ipynb", earning(10))
-	s.write("nothing late/ben/"+warmUp+".ipynb", `{"cells": [`)
-	s.write("nothing late/cem/.keep", "")
-	t.Chdir(s.dir.Path())
-	plan, err := coursefile.Read("course.yaml", exercises)
-	s.must(err)
-	run, err := Open(Request{Course: plan, Exercises: exercises, WholeClass: true, Now: november(30, 0)})
-	s.must(err)
-	found, err := run.Collect(t.Context(), []string{"nothing late"})
-	s.must(err)
-	verdicts, err := judge(t.Context(), exercises, found)
-	s.must(cmp.Or(err, run.Read(verdicts), run.GiveByHand(nil)))
-	want := []rules.Entry{{State: rules.Earned, Points: 10}, {State: rules.Unknown}, {State: rules.Earned}}
-	if got := convert.All(run.Reports, verdict.Report.Entry); !slices.Equal(got, want) {
-		t.Errorf("the grades are %v", got)
+	s.remove("roster.csv")
+	s.edit("course.yaml", "collected", "punctual: true, collected")
+	s.write("in/00c/ann/"+warmUp+".ipynb", earning(10))
+	s.write("in/00c/ben/"+warmUp+".ipynb", `{"cells": [`)
+	s.write("in/00c/cem/.keep", "")
+	if got := s.run(); got != "10||0" {
+		t.Errorf("the grades are %s", got)
 	}
 }

@@ -48,14 +48,14 @@ func TestOnlyNewPointsByHandReplaceAnAcceptedRegrade(t *testing.T) {
 
 func TestOnlyALaterDownloadTakesBackARegrade(t *testing.T) {
 	onBoth(t, func(s *school) {
-		s.remove("in/*.csv")
+		s.remove("in/*/*.csv")
 		s.downloadTable()
 		if s.expect("10|7|9|0"); strings.Count(s.read("uploads.csv"), "arrived") != 4 {
 			s.Errorf("not every grade has arrived:\n%s", s.read("uploads.csv"))
 		}
-		old := s.read(s.find("in/*.csv")[0])
+		old := s.read(s.find("in/*/*.csv")[0])
 		s.regrade()
-		for _, name := range s.find("in/*.csv") {
+		for _, name := range s.find("in/*/*.csv") {
 			s.write(name, old)
 		}
 		for range 2 {
@@ -75,9 +75,9 @@ func TestPointsByHandSettleTheDoubtsAboutAQuiz(t *testing.T) {
 	s.write("course.yaml", courseText+"  00b: {deadline: 2025-11-24, closes: 2025-12-24}\n")
 	s.run()
 	blank := s.read("out/quizzes/s1@example.org/00b-graded-quiz.ipynb")
-	s.write("in/Ada Alder/00b-graded-quiz.ipynb", strings.ReplaceAll(blank, "**Your answer:** ", "**Your answer:** D"))
+	s.write("in/00b/Ada Alder/00b-graded-quiz.ipynb", strings.ReplaceAll(blank, "**Your answer:** ", "**Your answer:** D"))
 	s.byHand("Ada Alder,00b,+2\n")
-	s.expect("10|7|9|0", "by hand", "times.csv")
+	s.expect("10|7|9|0", "times.csv", "by hand")
 	s.byHand("Ada Alder,00b,20 points\n")
 	s.expect("10|7|9|0")
 }
@@ -98,9 +98,10 @@ func TestARenameWhileOthersLeaveAndJoin(t *testing.T) {
 
 func TestTheAdviceOnLateWorkAndBonusesCanBeFollowed(t *testing.T) {
 	s := newSchool(t, true).firstWeek()
-	s.write("in/late/dogwooddev_LATE_7004_88004_"+warmUp+".ipynb", earning(8))
+	s.write("in/00c/late/dogwooddev_LATE_7004_88004_"+warmUp+".ipynb", earning(8))
 	s.expect("10|7|9|", "times.csv")
 	s.edit("times.csv", "7004,00c-warm-up,", "${0}2025-11-05 at 10:00")
+	s.edit("course.yaml", "per_day: 10", "$0, by: faultline")
 	s.edit("by-hand.csv", "Bo Birch,00c-warm-up,,", "${0}2")
 	s.expect("10|9|9|6")
 	if page := s.read("out/class.html"); !strings.Contains(page, "<code>bonus</code>") || strings.Contains(page, " +5") || strings.Contains(page, "&#43;5") {

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/internal/grading/folder"
-	"github.com/faultline-go/faultline/pkg/internal/grading/gradebook"
 	"github.com/faultline-go/faultline/pkg/internal/text/dates"
 )
 
@@ -19,13 +19,13 @@ import (
 var exportTime = regexp.MustCompile(`(20\d\d-\d\d-\d\d)(?:[T-](\d\d)-?(\d\d))?`)
 
 // compareExports orders two exports by the times in their names. It returns 0 if these do not tell.
-func compareExports(x, y gradebook.Sheet) int {
+func compareExports(x, y collect.Table) int {
 	a, b := timeOf(x), timeOf(y)
 	shared := min(len(a), len(b))
 	return strings.Compare(a[:shared], b[:shared])
 }
 
-func timeOf(export gradebook.Sheet) string {
+func timeOf(export collect.Table) string {
 	if m := exportTime.FindStringSubmatch(filepath.Base(export.Path)); m != nil {
 		return strings.Join(m[1:], "")
 	}
@@ -34,7 +34,7 @@ func timeOf(export gradebook.Sheet) string {
 
 // datesOf returns the time of a worksheet's last grading, and that of its last grading or submission.
 // For an export, both are the time in its name.
-func datesOf(sheet gradebook.Sheet) (graded, changed time.Time) {
+func datesOf(sheet collect.Table) (graded, changed time.Time) {
 	rows := sheet.List.Worksheet()
 	if rows == nil {
 		named, _ := time.ParseInLocation("2006-01-021504", timeOf(sheet), time.Local)
@@ -58,7 +58,7 @@ func formatDate(at time.Time) string {
 }
 
 // describeDownload returns what is known of the age of a table.
-func describeDownload(sheet gradebook.Sheet) folder.Download {
+func describeDownload(sheet collect.Table) folder.Download {
 	graded, changed := datesOf(sheet)
 	d := folder.Download{Seen: formatDate(changed), Graded: formatDate(graded)}
 	if info, err := os.Stat(sheet.Path); err == nil {
@@ -71,8 +71,8 @@ func describeDownload(sheet gradebook.Sheet) folder.Download {
 }
 
 // exports returns the gradebooks of Canvas and Blackboard, beginning with the one that seems the latest.
-func (c *Class) exports() []gradebook.Sheet {
-	return slices.SortedStableFunc(slices.Values(c.Book.Exports), func(x, y gradebook.Sheet) int {
+func (c *Class) exports() []collect.Table {
+	return slices.SortedStableFunc(slices.Values(c.Book.Exports), func(x, y collect.Table) int {
 		if order := strings.Compare(timeOf(y), timeOf(x)); order != 0 {
 			return order
 		}
@@ -82,6 +82,6 @@ func (c *Class) exports() []gradebook.Sheet {
 
 // hasGradebook reports whether the class is on Canvas or Blackboard, as an export or the roster shows.
 func (c *Class) hasGradebook() bool {
-	data, _ := os.ReadFile(c.request.Course.Roster.Text) // a class may have no roster
-	return len(c.Book.Exports) > 0 || folder.IsExport(data)
+	data, _ := os.ReadFile(c.plan.Roster.Text) // a class may have no roster
+	return len(c.Book.Exports) > 0 || collect.IsExport(data)
 }

@@ -8,33 +8,28 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 )
 
-// Judge returns a verdict on each submission. It is [Sandbox.Judge], or else [Sandbox.Merge]
-// with the verdicts of shards.
-type Judge func(context.Context, []*exercise.Exercise, []verdict.Submission) ([]verdict.Report, error)
+// Judge returns a verdict on each submission. Outside tests, it is [Sandbox.Judge].
+type Judge func(context.Context, []*exercise.Exercise, []collect.Submission) ([]verdict.Verdict, error)
 
 // Sandbox says how to judge submissions.
 type Sandbox struct {
 	// Root is the folder of Faultline's sources.
 	Root string
-	// Secret, Seed, Draw and Debug are as in [verdict.Grader].
-	Secret      string
-	Seed        uint64
-	Draw, Debug bool
+	// Secret, Store, Seed, Draw and Debug are as in [verdict.Grader].
+	Secret, Store string
+	Seed          uint64
+	Draw, Debug   bool
 	// Compiling is called before the grader is compiled, and Progress after each submission.
 	Compiling func()
 	Progress  func(done, total int)
 }
 
 // Judge runs the checks on each submission.
-func (s Sandbox) Judge(ctx context.Context, exercises []*exercise.Exercise, submissions []verdict.Submission) ([]verdict.Report, error) {
-	return s.judge(ctx, exercises, submissions, func(*verdict.Grader) {})
-}
-
-// judge lets adjust change the grader's settings first.
-func (s Sandbox) judge(ctx context.Context, exercises []*exercise.Exercise, submissions []verdict.Submission, adjust func(*verdict.Grader)) ([]verdict.Report, error) {
+func (s Sandbox) Judge(ctx context.Context, exercises []*exercise.Exercise, submissions []collect.Submission) ([]verdict.Verdict, error) {
 	exercises = neededFor(submissions, exercises)
 	if !verdict.Ready(ctx, s.Root, exercises) {
 		s.Compiling()
@@ -47,10 +42,9 @@ func (s Sandbox) judge(ctx context.Context, exercises []*exercise.Exercise, subm
 	show(0, len(submissions))
 	grader, err := verdict.Open(ctx, s.Root, exercises)
 	if err == nil {
-		grader.Seed, grader.Secret, grader.Done, grader.Remember = s.Seed, s.Secret, show, len(submissions) > 1
-		grader.Draw, grader.Debug = s.Draw, s.Debug
-		adjust(grader)
-		var reports []verdict.Report
+		grader.Seed, grader.Secret, grader.Done, grader.Remember = s.Seed, s.Secret, show, len(submissions) > 1 || s.Store != ""
+		grader.Draw, grader.Debug, grader.Store = s.Draw, s.Debug, s.Store
+		var reports []verdict.Verdict
 		if reports, err = grader.Grade(ctx, submissions); err == nil {
 			return reports, nil
 		}
@@ -66,9 +60,9 @@ func (s Sandbox) judge(ctx context.Context, exercises []*exercise.Exercise, subm
 
 // neededFor returns only the quizzes if all submissions are quizzes, so that grading
 // them does not wait for the compiler. Otherwise it returns all exercises.
-func neededFor(submissions []verdict.Submission, exercises []*exercise.Exercise) []*exercise.Exercise {
+func neededFor(submissions []collect.Submission, exercises []*exercise.Exercise) []*exercise.Exercise {
 	for _, s := range submissions {
-		if e, _ := verdict.Identify(s.Path, exercises); !quiz.Is(e) || s.Revision != "" {
+		if e, _ := exercise.Find(exercises, s.Exercise); !quiz.Is(e) {
 			return exercises
 		}
 	}
@@ -76,8 +70,8 @@ func neededFor(submissions []verdict.Submission, exercises []*exercise.Exercise)
 }
 
 // Broken returns an error if the grader itself has failed on a submission.
-func Broken(reports []verdict.Report) error {
-	for _, r := range reports {
+func Broken(verdicts []verdict.Verdict) error {
+	for _, r := range verdicts {
 		if r.Broken && r.Own.Problem != nil {
 			return r.Own.Problem
 		}

@@ -56,8 +56,8 @@ const recordOf4a4bc7aa = `{"Files":["students/Gone.html"],"Grades":null,"Earning
 
 func TestTheRecordOf4a4bc7aaMovesOutOfOut(t *testing.T) {
 	s := newSchool(t, true).firstWeek()
-	s.write(s.find("in/*/birch*")[0], earning(10))
-	s.write("in/download1/cedarcy_7003_88013_"+warmUp+".ipynb", earning(10))
+	s.write(s.find("in/00c/*/birch*")[0], earning(10))
+	s.write("in/00c/download1/cedarcy_7003_88013_"+warmUp+".ipynb", earning(10))
 	s.byHand("Bo Birch,00c,8\nCy Cedar,00c,3\n")
 	s.remove(".last-run.json")
 	s.write("out/.last-run.json", recordOf4a4bc7aa)

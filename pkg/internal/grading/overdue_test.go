@@ -27,9 +27,9 @@ func beforeUpload(t *testing.T, test func(*school)) {
 
 // newTable downloads the table, and returns the file's name.
 func (s *school) newTable() string {
-	before := s.find("in/*.csv")
+	before := s.find("in/*/*.csv")
 	s.downloadTable()
-	return slices.DeleteFunc(s.find("in/*.csv"), func(name string) bool { return slices.Contains(before, name) })[0]
+	return slices.DeleteFunc(s.find("in/*/*.csv"), func(name string) bool { return slices.Contains(before, name) })[0]
 }
 
 // backdate makes a file older than every run.
@@ -108,7 +108,7 @@ func TestTheSameDownloadRaisesNoAlarm(t *testing.T) {
 		s.expect("10|7|9|0")
 		s.write("roster.csv", s.read("roster.csv")+"\n")
 		s.expect("10|7|9|0")
-		name := s.find("in/*.csv")[0]
+		name := s.find("in/*/*.csv")[0]
 		s.backdate(name)
 		s.must(os.Rename(s.dir.Path(name), s.dir.Path(strings.Replace(name, "Grades", "Lab", 1))))
 		s.expect("10|7|9|0")
@@ -163,10 +163,10 @@ func TestBlackboardsMissingGradesAreReported(t *testing.T) {
 			first, last, _ := strings.Cut(p.name, " ")
 			text += fmt.Sprintf("%s,%s,s%d,%s\n", last, first, p.number, grades[i])
 		}
-		s.write(fmt.Sprintf("in/gc_DS_fullgc_2025-11-%d-10-00-00.csv", day), text)
+		s.write(fmt.Sprintf("in/gradebooks/gc_DS_fullgc_2025-11-%d-10-00-00.csv", day), text)
 	}
 	for number, h := range s.work {
-		s.write(fmt.Sprintf("in/Lab_s%d_attempt_2025-11-0%d-10-00-00_%s.ipynb", number, h.day, warmUp), earning(h.score))
+		s.write(fmt.Sprintf("in/00c/Lab_s%d_attempt_2025-11-0%d-10-00-00_%s.ipynb", number, h.day, warmUp), earning(h.score))
 	}
 	download(20, "Needs Grading", "Needs Grading", "Needs Grading", "")
 	s.expect("10|7|9|0")

@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise"
@@ -13,6 +14,9 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
 	"github.com/faultline-go/faultline/pkg/internal/course/version"
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
+	"github.com/faultline-go/faultline/pkg/internal/grading/folder"
+	"github.com/faultline-go/faultline/pkg/internal/grading/gradebook"
 	"github.com/faultline-go/faultline/pkg/internal/grading/report"
 	"github.com/faultline-go/faultline/pkg/internal/grading/similar"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
@@ -21,53 +25,87 @@ import (
 	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
-// Pages are the feedback on a run.
-type Pages struct {
-	// Files are the class's page and the students', and Archives deliver those through Moodle.
-	Files, Archives []report.File
-	// Table is a new table of points by hand.
-	Table []byte
-	// Uncompared are the exercises whose public solutions were not found.
-	Uncompared []string
+// writePages adds the class page and the students' pages, given the folder of Faultline's sources.
+func (c *Class) writePages(run report.Run, root string) error {
+	content := report.Class{Exercises: c.Book.Exercises, Reports: c.Reports, Marks: c.marks, MarksPath: c.dir.Short(c.plan.ByHand.Text), Run: run}
+	if err := c.addKnownCode(&content, root); err != nil {
+		return err
+	}
+	pages, err := content.Pages()
+	for _, f := range pages {
+		c.files[f.Path] = f.Data
+	}
+	return err
 }
 
-// Pages returns the feedback, given the folder of Faultline's sources and the path at which the
-// instructor gives points by hand.
-func (r *Run) Pages(root, marksPath string) (p Pages, err error) {
-	content := report.Class{Exercises: r.Book.Class.Exercises, Reports: r.Reports, Marks: r.marks, MarksPath: marksPath}
-	p, err = r.render(content, root, r.Book.ForFolders(asRules(r.marks)))
-	p.Table = content.Table()
-	return p, err
+// writeMoodleArchives adds a zip with the students' pages for each of Moodle's assignments.
+func (c *Class) writeMoodleArchives() (err error) {
+	if c.holdsUploads() {
+		return nil
+	}
+	forGroups := sync.OnceValue(func() []report.Report { // all members see a group's page
+		return report.OfGrades(c.Book, slices.DeleteFunc(slices.Clone(c.marks), func(m gradebook.Mark) bool { return c.Book.Who(m.Student).ID != "" }))
+	})
+	for _, a := range c.Book.Assignments {
+		if recipients := c.recipients(a, forGroups); recipients != nil {
+			name := classUploads + "/moodle-feedback-" + strings.ReplaceAll(a.Name, "+", "-") + ".zip"
+			if c.files[name], err = report.MoodleArchive(c.exercises, recipients, c.marks); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
 }
 
-func (r *Run) render(content report.Class, root string, forMoodle []verdict.Report) (p Pages, err error) {
-	if p.Uncompared, err = r.addKnownCode(&content, root); err != nil {
-		return p, err
+// recipients returns those who have a folder in an assignment's download, and the other participants
+// who have work, points by hand or a comment.
+func (c *Class) recipients(a *collect.Assignment, forGroups func() []report.Report) (all []report.Recipient) {
+	own := func(reports []report.Report, isOwn func(report.Report) bool) []report.Report {
+		reports = slices.DeleteFunc(slices.Clone(reports), func(r report.Report) bool { return !slices.Contains(a.Exercises, r.Exercise) || !isOwn(r) })
+		return slices.DeleteFunc(slices.Clone(reports), func(r report.Report) bool { return r.Student != reports[0].Student })
 	}
-	if p.Files, err = content.Pages(); err != nil {
-		return p, err
+	served, participants := map[string]bool{}, c.Book.Participants(c.Book.SheetsOf(a.Name))
+	add := func(to report.Recipient) {
+		if len(to.Reports) > 0 && to.Number != "" && !served[to.Number] {
+			served[to.Number], all = true, append(all, to)
+		}
 	}
-	p.Archives, err = r.moodleArchives(forMoodle)
-	return p, err
+	for _, w := range c.Book.Attempts {
+		switch o := w.Submission.Origin; {
+		case w.Submission.Assignment != a.Name || o.Platform != collect.Moodle || served[o.Number] || !w.IsInOwnFolder():
+		case w.IsShared:
+			add(report.Recipient{Name: o.Name, Number: o.Number, IsGroup: true, Reports: own(forGroups(), func(r report.Report) bool { return r.Team == w.Team })})
+		default:
+			add(report.Recipient{Name: o.Name, Number: o.Number, Reports: own(c.Reports, func(r report.Report) bool { return r.Student == w.Student })})
+		}
+	}
+	for _, r := range c.Reports {
+		e, isParticipant := participants[r.Student]
+		switch {
+		case !isParticipant || a.IsResit || !slices.Contains(a.Exercises, r.Exercise) || r.Submission == "" && !r.ByHand && !c.hasComment(r):
+		case e.Group == "":
+			at := strings.LastIndex(e.Folder, "_")
+			add(report.Recipient{Name: e.Folder[:at], Number: e.Folder[at+1:], Reports: own(c.Reports, func(other report.Report) bool { return other.Student == r.Student })})
+		case !slices.ContainsFunc(all, func(to report.Recipient) bool { return to.IsGroup && to.Reports[0].Team == e.Group }):
+			c.Notices.Note("Moodle's zip has no page for %s in %s, because it needs the number of a group's submission: send the page from out/students", e.Student, folder.Number(r.Exercise))
+		}
+	}
+	return all
 }
 
-// moodleArchives returns the zips with which Moodle delivers the students' pages.
-func (r *Run) moodleArchives(reports []verdict.Report) ([]report.File, error) {
-	comments := slices.Clone(r.marks)
-	for i := range comments {
-		comments[i].Points = nil // the reports already have them
-	}
-	return report.MoodleArchives(r.request.Exercises, reports, comments)
+func (c *Class) hasComment(r report.Report) bool {
+	return slices.ContainsFunc(c.marks, func(m gradebook.Mark) bool {
+		return m.Comment != "" && m.Exercise == r.Exercise && (m.Student == r.Student || m.Student == r.Team)
+	})
 }
 
 // addKnownCode adds the code that students got, and the code that anybody can find in
-// Faultline's repository, for each exercise that was graded. It returns the exercises whose
-// solutions root does not have.
-func (r *Run) addKnownCode(class *report.Class, root string) (uncompared []string, err error) {
+// Faultline's repository, for each exercise that was graded.
+func (c *Class) addKnownCode(class *report.Class, root string) error {
 	class.HandedOut, class.Published = map[string][]similar.Cell{}, map[string][]similar.Work{}
-	for _, e := range r.request.Exercises {
-		own, isOwn := added.Of(e)
-		if quiz.Is(e) || own.Problem != nil || !slices.ContainsFunc(class.Reports, func(r verdict.Report) bool { return r.Exercise == e.Name }) {
+	for _, e := range c.exercises {
+		own, _ := added.Of(e)
+		if quiz.Is(e) || own.Problem != nil || !slices.ContainsFunc(class.Reports, func(r report.Report) bool { return r.Exercise == e.Name }) {
 			continue
 		}
 		if ours, err := exercise.Find(course.Exercises, e.Name); err == nil {
@@ -75,21 +113,18 @@ func (r *Run) addKnownCode(class *report.Class, root string) (uncompared []strin
 		}
 		data, err := release.Original(root, e)
 		if err != nil {
-			return nil, err
+			return err
 		}
 		n, err := notebook.Parse(data)
 		if err != nil {
-			return nil, err
+			return err
 		}
 		class.HandedOut[e.Name] = verdict.Code(n)
 		if class.Published[e.Name], err = publishedCode(root, e); err != nil {
-			return nil, err
-		}
-		if class.Published[e.Name] == nil && !isOwn {
-			uncompared = append(uncompared, e.Name)
+			return err
 		}
 	}
-	return uncompared, nil
+	return nil
 }
 
 // publishedCode returns an exercise's solution and its other right versions. It returns

@@ -2,16 +2,17 @@ package grading
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/internal/grading/folder"
 	"github.com/faultline-go/faultline/pkg/internal/grading/report"
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
-	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 )
 
 // These are the names of the output in the folder Out.
@@ -24,15 +25,8 @@ const (
 // Summary is what the class page begins with.
 type Summary struct {
 	report.Run
-	Totals []Total
-}
-
-// Total describes the grades in one exercise.
-type Total struct {
-	Exercise         string
-	Graded, Students int
-	Average          float64
-	Most             int
+	// Judged and Reused count the notebooks that needed the sandbox, and those that had a stored verdict.
+	Judged, Reused int
 }
 
 // Publish applies the points by hand, writes the quizzes, tables and pages, and removes those
@@ -44,38 +38,24 @@ func (c *Class) Publish(ctx context.Context, root string) (Summary, error) {
 	if c.writeQuizzes(ctx); ctx.Err() != nil {
 		return Summary{}, ctx.Err()
 	}
-	if err := c.writeTables(); err != nil {
+	c.collectWrittenAnswers()
+	if err := cmp.Or(c.writeTables(), c.writeMoodleArchives(), ctx.Err()); err != nil {
 		return Summary{}, err
 	}
-	c.collectWrittenAnswers()
-	forMoodle := c.Book.AddFolders(c.Book.ForFolders(asRules(c.marks)), c.hasComment)
 	s := c.summary()
-	content := report.Class{Exercises: c.Book.Class.Exercises, Reports: c.Reports, Marks: c.marks, MarksPath: c.dir.Short(c.request.Course.ByHand.Text), Run: &s.Run}
-	pages, err := c.render(content, root, forMoodle)
-	if err != nil {
+	if err := cmp.Or(c.writePages(s.Run, root), ctx.Err()); err != nil {
 		return s, err
-	}
-	for _, f := range pages.Files {
-		c.files[f.Path] = f.Data
-	}
-	for _, f := range pages.Archives {
-		if !c.holdsUploads() {
-			c.files[classUploads+"/"+f.Path] = f.Data
-		}
 	}
 	return s, c.dir.Publish(c.files, c.Reports, c.earnings, c.lost)
 }
 
-func (c *Class) hasComment(r verdict.Report) bool {
-	return slices.ContainsFunc(c.marks, func(m report.Mark) bool {
-		return m.Comment != "" && m.Exercise == r.Exercise && (m.Student == r.Student || m.Student == r.Team)
-	})
-}
-
-// summary gathers all notices. Those about the class's own material come first, and then unknown grades.
+// summary gathers all notices. Those about the class's own material come first, then refused
+// files, and then unknown grades.
 func (c *Class) summary() Summary {
-	s := Summary{Totals: c.totals()}
+	s := Summary{Judged: c.judged, Reused: c.reused}
 	s.Title, s.Extended = "The class in "+filepath.Base(folder.Absolute(c.dir.Path())), c.extended
+	s.Totals = c.totals()
+	s.Folders = c.folders(s.Totals)
 	last, left := c.dir.LastRun().Follow(c.present)
 	if left != nil {
 		s.Changes = []string{"no longer in the class: " + strings.Join(left, ", ")}
@@ -84,22 +64,25 @@ func (c *Class) summary() Summary {
 	var notices rules.Notices
 	notices.Add(c.MaterialNotices...)
 	notices.Add(c.Material.Regraded(c.Reports)...)
-	for _, unsettled := range folder.Unsettled(c.Reports) {
+	for _, r := range c.inventory.Refusals {
+		notices.Decide("%s is refused, and nothing is uploaded until that is settled: %s", r.Path, r.Advice)
+	}
+	for _, unsettled := range folder.Unsettled(c.Reports, c.now) {
 		notices.Decide("%s", unsettled)
 	}
-	if strangers := c.Book.Class.Strangers(c.Reports); strangers != nil {
+	if strangers := c.strangers(); strangers != nil {
 		c.Notices.Decide("these are not on the class list: %s; add them to it, or rename or remove their files; for somebody who has left, add the line \"removed,FULL NAME\" to %s", strings.Join(strangers, ", "), folder.PeopleFile)
 	}
-	for _, path := range c.inbox.Conflicted {
-		c.Notices.Note("%s seems to be a conflicted copy, and is read like any other download", path)
+	for _, e := range c.plan.Exercises {
+		if rules.DaysLate(e.Closes, c.now) > 0 && e.Collected.IsZero() {
+			c.Notices.Note("%s has closed, but has no line \"collected\" yet, so its grades may lack work that came after your last download", folder.Number(e.Name))
+		}
 	}
-	for _, unused := range c.inbox.Unused {
-		c.Notices.Decide("%s", unused)
+	tables := append([]collect.Table{{Path: c.plan.Roster.Text, List: c.Book.Roster}}, c.Book.Exports...)
+	for _, a := range c.Book.Assignments {
+		tables = append(tables, a.Worksheets...)
 	}
-	for _, sheet := range slices.Concat(c.inbox.Worksheets, c.inbox.Exports) {
-		c.lists[sheet.Path] = sheet.List
-	}
-	for _, notice := range slices.Concat(notices, c.Notices, c.Book.Notices, c.Book.Uncollected(c.Reports), c.ListNotices()) {
+	for _, notice := range slices.Concat(notices, c.Notices, c.Book.Notices, listNotices(tables...)) {
 		if notice.Decision {
 			s.Decisions = append(s.Decisions, c.dir.Short(notice.Text))
 		} else {
@@ -109,9 +92,19 @@ func (c *Class) summary() Summary {
 	return s
 }
 
+// strangers returns those who have handed in work, and are not on the class list.
+func (c *Class) strangers() (names []string) {
+	for _, r := range c.Reports {
+		if c.Book.Roster != nil && r.Who.ID == "" && !slices.Contains(names, r.Student) {
+			names = append(names, r.Student)
+		}
+	}
+	return names
+}
+
 // writeQuizzes adds the missing quizzes. A problem with them does not hold up the grades.
 func (c *Class) writeQuizzes(ctx context.Context) {
-	plan := c.request.Course
+	plan := c.plan
 	switch {
 	case !slices.Contains(plan.Names(), quiz.Graded.Name):
 		return
@@ -132,38 +125,15 @@ func (c *Class) writeTables() (err error) {
 	if len(c.Reports) == 0 {
 		return nil
 	}
-	enrolled := verdict.Class{Exercises: c.Book.Class.Exercises, List: c.Book.Enrolled}
-	if c.files[folder.GradesFile], err = folder.Grades(enrolled, c.Reports); err != nil {
+	if c.files[folder.GradesFile], err = folder.Grades(c.Book.Enrolled, c.Book.Exercises, c.Reports); err != nil {
 		return err
 	}
 	var details bytes.Buffer
-	if err := verdict.WriteCSV(&details, c.Reports); err != nil {
+	if err := report.WriteCSV(&details, c.Reports); err != nil {
 		return err
 	}
 	c.files[classDetails] = details.Bytes()
 	return c.writeUploads()
-}
-
-// totals returns the exercises that have grades.
-func (c *Class) totals() (totals []Total) {
-	best := verdict.Best(c.Reports)
-	for _, name := range c.request.Course.Names() {
-		var rows, graded, most int
-		var sum float64
-		for _, r := range best {
-			if r.Exercise != name || r.Excused {
-				continue
-			}
-			rows, most = rows+1, r.MaxScore
-			if r.Unknown == "" && r.Judged() {
-				graded, sum = graded+1, sum+r.Points()
-			}
-		}
-		if graded > 0 {
-			totals = append(totals, Total{name, graded, rows, sum / float64(graded), most})
-		}
-	}
-	return totals
 }
 
 // present returns the ID that a student of an earlier run has now, or "" if the student has left.

@@ -1,12 +1,10 @@
 package grading
 
-import (
-	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
-)
-
 // holdsUploads reports whether a decision is open that may change any grade, so that nothing
 // may be uploaded.
-func (c *Class) holdsUploads() bool { return c.lost != nil }
+func (c *Class) holdsUploads() bool {
+	return c.lost != nil || c.inventory.Refusals != nil || c.Book.HasConflict()
+}
 
 // isInQuestion reports whether a decision is open about a student's grade in an exercise, which
 // is given by its full name. No upload has such a grade.
@@ -25,7 +23,7 @@ func (c *Class) question(student, exercise string) {
 // questionUnusualGrades holds back the 0 of an untouched notebook, and points by hand above the maximum.
 func (c *Class) questionUnusualGrades() {
 	lines := replacingLines(c.marks)
-	for _, r := range verdict.Best(c.Reports) {
+	for _, r := range c.Reports {
 		if line, _ := lines.of(r); r.Untouched && !r.ByHand && r.Unknown == "" || line.points > float64(r.MaxScore) {
 			c.question(r.Student, r.Exercise)
 		}

@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -123,9 +124,15 @@ func quizFileName(resit bool) string {
 	return quiz.Graded.Name + release.NotebookFile
 }
 
-// quizSheet returns the table that has Moodle's numbers for the quiz, if it is a grading worksheet.
-func quizSheet(book *gradebook.Book) *roster.List {
-	return cmp.Or(book.Worksheets[quiz.Graded.Name], book.Class.List)
+// anonymousIn returns the participants of the quiz's worksheets who are anonymous, and are not on the class list.
+func anonymousIn(book *gradebook.Book) (participants []roster.Entry) {
+	entries := book.Participants(book.Sheets(quiz.Graded.Name))
+	for _, id := range slices.Sorted(maps.Keys(entries)) {
+		if _, isListed := book.Enrolled.Named(entries[id].Student.ID); gradebook.IsAnonymous(entries[id]) && !isListed {
+			participants = append(participants, entries[id])
+		}
+	}
+	return participants
 }
 
 // planNotebooks returns the quizzes of the students on the list: one each, and a second one for
@@ -136,7 +143,7 @@ func (q Quizzes) planNotebooks(book *gradebook.Book, earlier []quizFile) (files 
 		taken[strings.ToLower(filepath.Dir(file.path))] = true
 	}
 	owners := slices.Clone(book.Enrolled.Students)
-	for _, e := range book.AnonymousIn(quizSheet(book)) {
+	for _, e := range anonymousIn(book) {
 		owners = append(owners, e.Student)
 	}
 	for _, s := range owners {
@@ -200,11 +207,11 @@ func (q Quizzes) writeQuizzes(ctx context.Context, dir string, files []quizFile)
 // writeArchive writes the quizzes as Moodle's feedback files, if a grading worksheet gives
 // the participants' numbers.
 func (q Quizzes) writeArchive(result *WrittenQuizzes, book *gradebook.Book, files []quizFile) error {
-	sheet := quizSheet(book)
+	entries, hidden := book.Participants(book.Sheets(quiz.Graded.Name)), anonymousIn(book)
 	switch {
-	case sheet.Worksheet() == nil:
+	case len(entries) == 0:
 		return nil
-	case slices.ContainsFunc(sheet.Worksheet(), func(e roster.Entry) bool { return e.Group != "" }):
+	case slices.ContainsFunc(slices.Collect(maps.Values(entries)), func(e roster.Entry) bool { return e.Group != "" }):
 		result.Notices.Decide("%s was not written, because the members of a group share their feedback files: use the worksheet of an assignment without groups", quizArchive)
 		return nil
 	}
@@ -212,7 +219,7 @@ func (q Quizzes) writeArchive(result *WrittenQuizzes, book *gradebook.Book, file
 	var zipped bytes.Buffer
 	archive := zip.NewWriter(&zipped)
 	for _, file := range files {
-		folder := archiveFolder(book, file.owner, sheet)
+		folder := archiveFolder(file.owner, entries, hidden)
 		if folder == "" {
 			unlisted = append(unlisted, file.owner.String())
 			continue
@@ -232,7 +239,7 @@ func (q Quizzes) writeArchive(result *WrittenQuizzes, book *gradebook.Book, file
 	if err := archive.Close(); err != nil {
 		return err
 	}
-	switch participants := len(book.AnonymousIn(sheet)); {
+	switch participants := len(hidden); {
 	case participants == 0 && unlisted != nil:
 		result.Notices.Decide("%s has no quiz for these students, whom the worksheet does not name; download it again: %s",
 			quizArchive, strings.Join(slices.Compact(unlisted), ", "))
@@ -247,10 +254,9 @@ func (q Quizzes) writeArchive(result *WrittenQuizzes, book *gradebook.Book, file
 }
 
 // archiveFolder returns Moodle's name for the files of a quiz's owner, or "" if the worksheet does not list that owner.
-func archiveFolder(book *gradebook.Book, owner roster.Student, sheet *roster.List) string {
-	participants := book.AnonymousIn(sheet)
+func archiveFolder(owner roster.Student, entries map[string]roster.Entry, participants []roster.Entry) string {
 	if participants == nil {
-		return book.FolderOf(owner, sheet)
+		return entries[owner.ID].Folder
 	}
 	if i := slices.IndexFunc(participants, func(e roster.Entry) bool { return e.Student.ID == owner.ID }); i >= 0 {
 		return participants[i].Folder

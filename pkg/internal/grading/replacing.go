@@ -1,15 +1,14 @@
 package grading
 
 import (
-	"cmp"
 	"fmt"
 	"math"
 	"slices"
 
 	"github.com/faultline-go/faultline/pkg/internal/grading/folder"
+	"github.com/faultline-go/faultline/pkg/internal/grading/gradebook"
 	"github.com/faultline-go/faultline/pkg/internal/grading/report"
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
-	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 )
 
 // replacement is a line by hand whose points have no sign. They do not include its bonus.
@@ -21,11 +20,11 @@ type replacement struct {
 // replacements are indexed by the student or the team, and the exercise.
 type replacements map[[2]string]replacement
 
-func replacingLines(marks report.Marks) replacements {
+func replacingLines(marks gradebook.Marks) replacements {
 	lines := replacements{}
 	for _, m := range marks {
 		if m.Points != nil && !m.Relative {
-			points := math.Round(100*(float64(*m.Points)+m.Fraction-rules.BonusOf(m))) / 100
+			points := math.Round(100*(float64(*m.Points)+m.Fraction-m.Bonus)) / 100
 			lines[[2]string{m.Student, m.Exercise}] = replacement{points, m.Comment}
 		}
 	}
@@ -33,7 +32,7 @@ func replacingLines(marks report.Marks) replacements {
 }
 
 // of returns the line that replaces a report's result.
-func (lines replacements) of(r verdict.Report) (line replacement, found bool) {
+func (lines replacements) of(r report.Report) (line replacement, found bool) {
 	if line, found = lines[[2]string{r.Student, r.Exercise}]; !found {
 		line, found = lines[[2]string{r.Team, r.Exercise}]
 	}
@@ -53,7 +52,7 @@ func (c *Class) questionOvertakenLines() {
 		}
 	}
 	lines, earned := replacingLines(c.marks), c.earnedPoints()
-	for _, r := range verdict.Best(c.Reports) {
+	for _, r := range c.Reports {
 		points := earned[[2]string{r.Student, r.Exercise}]
 		if points == nil {
 			continue
@@ -72,7 +71,7 @@ func (c *Class) questionOvertakenLines() {
 			if now.Points > max(line.points, now.Replaced) {
 				c.question(r.Student, r.Exercise)
 				c.Notices.Decide("%s: the work in %s now earns %s points, but a line by hand gives %s: clear the line's points, or change its comment to keep them",
-					cmp.Or(r.From.Who.String(), r.Student), now.Number, rules.Number(now.Points), rules.Number(line.points))
+					r.Name(), now.Number, rules.Number(now.Points), rules.Number(line.points))
 			}
 		}
 		c.earnings = append(c.earnings, now)
@@ -82,14 +81,16 @@ func (c *Class) questionOvertakenLines() {
 // earnedPoints returns what each attempt earns with no lines but the marks of written answers, by
 // student and exercise.
 func (c *Class) earnedPoints() map[[2]string][]float64 {
-	written := slices.DeleteFunc(slices.Clone(c.marks), func(m report.Mark) bool {
+	written := slices.DeleteFunc(slices.Clone(c.marks), func(m gradebook.Mark) bool {
 		_, _, isWritten := c.Book.WrittenShare(m.Exercise)
 		return !isWritten
 	})
 	earned := map[[2]string][]float64{}
-	for _, r := range c.Book.Reports(asRules(written)) {
-		key := [2]string{r.Student, r.Exercise}
-		earned[key] = append(earned[key], math.Round(100*r.Points())/100)
+	for _, g := range c.Book.Grades(written.Rules()) {
+		key := [2]string{g.Student, g.Exercise}
+		for _, result := range g.Results {
+			earned[key] = append(earned[key], math.Round(100*result.Points.Least)/100)
+		}
 	}
 	return earned
 }

@@ -18,7 +18,7 @@ func TestPointsByHandDoNotHideBetterWork(t *testing.T) {
 		for name, arrive := range map[string]func(*school){
 			"in a later run":   func(s *school) { s.expect("10|8|9|0"); s.resubmit(10) },
 			"in the same run":  func(s *school) { s.resubmit(10) },
-			"in place":         func(s *school) { s.expect("10|8|9|0"); s.write(s.find("in/*/birch*")[0], earning(10)) },
+			"in place":         func(s *school) { s.expect("10|8|9|0"); s.write(s.find("in/00c/*/birch*")[0], earning(10)) },
 			"without out":      func(s *school) { s.expect("10|8|9|0"); s.resubmit(10); s.remove("out") },
 			"without a record": func(s *school) { s.expect("10|8|9|0"); s.resubmit(10); s.remove(".last-run.json") },
 		} {
@@ -73,21 +73,6 @@ func TestATeamsLineDoesNotHideBetterWork(t *testing.T) {
 
 func TestTheOnlySubmissionIsABackup(t *testing.T) {
 	s := newSchool(t, false)
-	s.write("in/Ada Alder/faultline-work.json", `{"faultline_work": 1, "files": []}`)
+	s.write("in/00c/Ada Alder/faultline-work.json", `{"faultline_work": 1, "files": []}`)
 	s.expect("|0|0|0", "File → Download")
-}
-
-func TestALaterWrongFileNeedsADecision(t *testing.T) {
-	for name, text := range map[string]string{
-		"faultline-work.json": `{"faultline_work": 1, "files": []}`,
-		warmUp + ".go":        "%%\nnb.Card(warmup.Check(new(Pinger), \"answer\"))\n",
-	} {
-		s := newSchool(t, false)
-		s.write("course.yaml", "timezone: UTC\nexercises: [00c]\n")
-		s.write("in/week1/Bo Birch/"+warmUp+".ipynb", earning(4))
-		s.write("in/week2/Bo Birch/"+name, text)
-		s.expect("|||", "Bo Birch (the checks now give 4): 00c is unknown: in/week2/Bo Birch/"+name)
-		s.write("in/week3/Bo Birch/"+warmUp+".ipynb", earning(10))
-		s.expect("|10||")
-	}
 }

@@ -16,13 +16,13 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/internal/grading/coursefile"
 	"github.com/faultline-go/faultline/pkg/internal/grading/folder"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/internal/system/atomicfile"
 	"github.com/faultline-go/faultline/pkg/internal/system/convert"
-	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 // pupil is a student as the platform knows them.
@@ -51,7 +51,7 @@ type school struct {
 
 const (
 	warmUp     = "00c-warm-up"
-	courseText = "timezone: UTC\nsecret: four or more words\nlate: {percent_per_day: 10}\nexercises:\n  00c: {deadline: 2025-11-03 23:59, closes: 2025-11-08 23:59}\n"
+	courseText = "timezone: UTC\nsecret: four or more words\nlate: {percent_per_day: 10}\nexercises:\n  00c: {deadline: 2025-11-03 23:59, closes: 2025-11-08 23:59, collected: 2025-11-09}\n"
 )
 
 var exercises = []*exercise.Exercise{quiz.Graded, {Name: warmUp, Roles: []string{"Absent"}, Checks: []exercise.Check{{Name: "all", Points: 10}}}}
@@ -160,7 +160,7 @@ func november(day, minute int) time.Time { return time.Date(2025, 11, day, 10, m
 
 func (s *school) downloadTable() {
 	if s.clock++; s.canvas {
-		s.write(november(20, s.clock).Format("in/2006-01-02T1504_Grades.csv"), s.export())
+		s.write(november(20, s.clock).Format("in/gradebooks/2006-01-02T1504_Grades.csv"), s.export())
 		return
 	}
 	const layout = "Monday, 2 January 2006, 3:04 PM"
@@ -175,7 +175,7 @@ func (s *school) downloadTable() {
 		}
 		text += fmt.Sprintf("Participant %d,%s,%s,%s,%v,%q,%q,Well done.\n", 7000+p.number, p.name, p.email, s.grades[p.number], 10*s.scale, handedIn, graded)
 	}
-	s.write(fmt.Sprintf("in/Grades %d.csv", 999-s.clock), text) // the names suggest the wrong order
+	s.write(fmt.Sprintf("in/00c/Grades %d.csv", 999-s.clock), text) // the names suggest the wrong order
 }
 
 func (s *school) downloadWork() {
@@ -186,7 +186,7 @@ func (s *school) downloadWork() {
 			name = fmt.Sprintf("%s_%d_%d_", last+first, 7000+p.number, 88000+p.number)
 		}
 		if h, ok := s.work[p.number]; ok {
-			s.write(fmt.Sprintf("in/download%d/%s%s.ipynb", s.clock, name, warmUp), earning(h.score))
+			s.write(fmt.Sprintf("in/00c/download%d/%s%s.ipynb", s.clock, name, warmUp), earning(h.score))
 		}
 	}
 }
@@ -196,13 +196,22 @@ func earning(score int) string {
 }
 
 // judge marks quizzes, and reads the made-up score of any other notebook.
-func judge(ctx context.Context, exercises []*exercise.Exercise, submissions []verdict.Submission) ([]verdict.Report, error) {
+func judge(ctx context.Context, exercises []*exercise.Exercise, submissions []collect.Submission) (verdicts []verdict.Verdict, err error) {
 	g := verdict.Grader{Exercises: exercises, Secret: "four or more words"}
-	g.Intercept = func(n *notebook.Notebook, e *exercise.Exercise, _ func() verdict.Report) verdict.Report {
+	for _, s := range submissions {
+		n, unread := s.Read()
+		e, _ := exercise.Find(exercises, s.Exercise)
+		if unread != nil || s.Kind != collect.Work || quiz.Is(e) {
+			real, err := g.Grade(ctx, []collect.Submission{s})
+			if verdicts = append(verdicts, real...); err != nil {
+				return nil, err
+			}
+			continue
+		}
 		score, _ := strconv.Atoi(n.Cells[0].Source)
-		return verdict.Report{Exercise: e.Name, Score: score, MaxScore: e.Max(), Checks: []verdict.Check{{Name: "all", Points: score, Passed: true}}}
+		verdicts = append(verdicts, verdict.Verdict{Submission: s.Name, Exercise: e.Name, Score: score, MaxScore: e.Max(), Checks: []verdict.Check{{Name: "all", Points: score, Passed: true}}})
 	}
-	return g.Grade(ctx, submissions)
+	return verdicts, nil
 }
 
 // run returns the grades in the warm-up, separated by |.
@@ -210,7 +219,7 @@ func (s *school) run() string {
 	s.Helper()
 	plan, err := coursefile.Read(s.dir.Path("course.yaml"), exercises)
 	s.must(err)
-	c, err := OpenClass(s.dir, plan, exercises, november(30, 0))
+	c, err := OpenClass(s.Context(), s.dir, plan, exercises, november(30, 0))
 	s.must(err)
 	s.must(c.Judge(s.Context(), judge))
 	s.write(".sources/"+layout.Blank+"/"+warmUp+".ipynb", earning(0))

@@ -8,7 +8,6 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/grading/folder"
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
-	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 )
 
 // strippedLine is a line by hand whose number may be an adjustment that has lost its sign, as
@@ -22,16 +21,16 @@ type strippedLine struct {
 // removeStripped clears the points of the lines that may have lost a sign, and returns one such
 // line for each student whom it concerns. A number is in doubt if the last run added just that
 // much, or if it is at most a quarter of the maximum and has not counted before.
-func (c *Class) removeStripped(file HandFile) (stripped []strippedLine) {
+func (c *Class) removeStripped(file handFile) (stripped []strippedLine) {
 	adjusted, counted := c.lastLines()
-	checked := verdict.Best(c.checked)
+	checked := c.checked
 	for i, m := range file.Marks {
 		if m.Points == nil || m.Relative || m.HasUnit {
 			continue
 		}
 		total := float64(*m.Points) + m.Fraction
-		points := math.Round(100*(total-rules.BonusOf(m))) / 100
-		owner, _ := studentOf(m, c.Book) // GiveByHand reports the error
+		points := math.Round(100*(total-m.Bonus)) / 100
+		owner, _ := studentOf(m, c.Book) // giveByHand reports the error
 		for _, r := range checked {
 			if r.Exercise != m.Exercise || r.Student != owner && r.Team != owner || points <= 0 || r.Points() == 0 {
 				continue

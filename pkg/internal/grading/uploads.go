@@ -7,12 +7,13 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/internal/grading/folder"
 	"github.com/faultline-go/faultline/pkg/internal/grading/gradebook"
+	"github.com/faultline-go/faultline/pkg/internal/grading/report"
 	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
 	"github.com/faultline-go/faultline/pkg/internal/grading/table"
-	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/internal/system/convert"
 )
 
@@ -25,11 +26,13 @@ func (c *Class) writeUploads() error {
 	if err != nil {
 		return err
 	}
-	u := uploader{Class: c, record: record, grades: verdict.Best(c.Reports)}
+	u := uploader{Class: c, record: record, grades: c.Reports}
 	u.readGrades()
-	for _, a := range c.Book.Assignments() {
-		u.writeAll("worksheet", append([]gradebook.Sheet{a.Sheet}, a.Rivals...), func(e string) bool { return slices.Contains(a.Exercises, e) })
-		u.inMoodle = append(u.inMoodle, a.Exercises...)
+	for _, a := range c.Book.Assignments {
+		if sheets := c.Book.SheetsOf(a.Name); len(sheets) > 0 && !a.IsResit {
+			u.writeAll("worksheet", sheets, func(e string) bool { return slices.Contains(a.Exercises, e) })
+			u.inMoodle = append(u.inMoodle, a.Exercises...)
+		}
 	}
 	if c.hasGradebook() {
 		u.writeAll("gradebook", c.exports(), func(string) bool { return true })
@@ -41,21 +44,23 @@ func (c *Class) writeUploads() error {
 type uploader struct {
 	*Class
 	record   *folder.Uploads
-	grades   []verdict.Report // one for each student and exercise
-	inMoodle []string         // the exercises that have a worksheet
+	grades   []report.Report // one for each student and exercise
+	inMoodle []string        // the exercises that have a worksheet
 
 	entries map[[2]string]rules.Entry
 	// unrecorded has the last run's grades if that run kept no record of uploads.
 	unrecorded map[[2]string]rules.Entry
 	// byHand has the grades with points by hand. The value is true if the student's own line replaces the grade.
 	byHand map[[2]string]bool
+	// reduced has the grades from which Canvas deducts its own late penalty.
+	reduced map[[2]string]bool
 }
 
 func (u *uploader) readGrades() {
-	u.entries, u.byHand = map[[2]string]rules.Entry{}, map[[2]string]bool{}
+	u.entries, u.byHand, u.reduced = map[[2]string]rules.Entry{}, map[[2]string]bool{}, map[[2]string]bool{}
 	for _, r := range u.grades {
 		key := [2]string{r.Student, r.Exercise}
-		u.entries[key] = r.Entry()
+		u.entries[key], u.reduced[key] = r.Entry(), r.IsLeftToCanvas
 		if own := u.Material.Find(r.Exercise); own != nil && own.Problem != nil { // not even its maximum is known
 			u.entries[key] = rules.Entry{State: rules.Unknown}
 		}
@@ -63,7 +68,7 @@ func (u *uploader) readGrades() {
 			u.byHand[key] = false
 		}
 	}
-	for _, m := range asRules(u.marks) {
+	for _, m := range u.marks.Rules() {
 		u.byHand[[2]string{m.Name, m.Exercise}] = !m.Relative
 	}
 	if u.record.IsNew {
@@ -100,10 +105,10 @@ type shown struct {
 }
 
 // writeAll writes the uploads of some exercises, given the platform's tables with the latest first.
-func (u *uploader) writeAll(kind string, sheets []gradebook.Sheet, isWanted func(exercise string) bool) {
+func (u *uploader) writeAll(kind string, sheets []collect.Table, isWanted func(exercise string) bool) {
 	var columns []roster.Column
-	for _, e := range u.Book.Class.Exercises {
-		if isWanted(e.Name) && slices.ContainsFunc(u.grades, func(r verdict.Report) bool { return r.Exercise == e.Name }) {
+	for _, e := range u.Book.Exercises {
+		if isWanted(e.Name) && slices.ContainsFunc(u.grades, func(r report.Report) bool { return r.Exercise == e.Name }) {
 			columns = append(columns, roster.Column{Exercise: e.Name, Most: e.Max()})
 		}
 	}
@@ -111,7 +116,7 @@ func (u *uploader) writeAll(kind string, sheets []gradebook.Sheet, isWanted func
 	var uploads []*upload
 	var unexported, absent []string
 	for c, column := range columns {
-		assignments := convert.All(sheets, func(s gradebook.Sheet) *roster.Assignment { return s.List.Assignment(columns, c) })
+		assignments := convert.All(sheets, func(s collect.Table) *roster.Assignment { return s.List.Assignment(columns, c) })
 		for i, a := range assignments {
 			if a != nil && uploadOf(uploads, a) == nil {
 				uploads = append(uploads, &upload{uploader: u, Assignment: a, source: sheets[i].Path, columns: columns})
@@ -122,11 +127,11 @@ func (u *uploader) writeAll(kind string, sheets []gradebook.Sheet, isWanted func
 				continue
 			}
 			found, a := u.findRow(r, sheets, assignments, ages)
-			switch isStranger := u.Book.Roster != nil && r.From.Who.ID == ""; {
+			switch isStranger := u.Book.Roster != nil && r.Who.ID == ""; {
 			case a != nil:
 				found.Table = kind
 				uploadOf(uploads, a).add(found, isStranger)
-			case r.Submission == "" && !r.ByHand, r.Excused, isStranger, slices.Contains(u.inMoodle, r.Exercise):
+			case r.Submission == "" && !r.ByHand, r.Excused, isStranger, kind == "gradebook" && slices.Contains(u.inMoodle, r.Exercise):
 			case cmp.Or(assignments...) == nil:
 				unexported = append(unexported, folder.Number(r.Exercise))
 			case !slices.Contains(absent, found.Name):
@@ -140,7 +145,11 @@ func (u *uploader) writeAll(kind string, sheets []gradebook.Sheet, isWanted func
 		if slices.ContainsFunc(uploads, func(other *upload) bool { return other != one && slices.Equal(other.Exercises, one.Exercises) }) {
 			name += "-" + one.ID
 		}
-		one.write(classUploads + "/" + name + ".csv")
+		path := classUploads + "/" + name + ".csv"
+		for n := 2; u.files[path] != nil; n++ { // each section may have its own assignment
+			path = fmt.Sprintf("%s/%s-%d.csv", classUploads, name, n)
+		}
+		one.write(path)
 	}
 	if unexported != nil {
 		u.Notices.Decide("there is no upload for %s, because no export of the gradebook has such an assignment: put the exercise's number into the assignment's name, export the gradebook, and save it in %s/gradebooks/",
@@ -161,14 +170,14 @@ func uploadOf(uploads []*upload, a *roster.Assignment) *upload {
 
 // findRow returns the row for a report, and its assignment. That is nil if no table has both the
 // student and the exercise. The slices have an element for each table.
-func (u *uploader) findRow(r verdict.Report, sheets []gradebook.Sheet, assignments []*roster.Assignment, ages []folder.Download) (found row, latest *roster.Assignment) {
-	found.Place = folder.Place{Student: r.Student, Name: cmp.Or(r.From.Who.String(), r.Student), Run: formatDate(u.request.Now)}
-	var first gradebook.Sheet
+func (u *uploader) findRow(r report.Report, sheets []collect.Table, assignments []*roster.Assignment, ages []folder.Download) (found row, latest *roster.Assignment) {
+	found.Place = folder.Place{Student: r.Student, Name: r.Name(), Run: formatDate(u.now)}
+	var first collect.Table
 	for i, a := range assignments {
-		if a == nil || latest != nil && (a.ID != latest.ID || sheets[i].List.Worksheet() == nil && compareExports(sheets[i], first) != 0) {
+		if a == nil || latest != nil && (a.ID != latest.ID || isOutdated(sheets[i], first)) {
 			continue
 		}
-		s, isListed := rowOf(r, u.Book.Class.List, sheets[i].List)
+		s, isListed := rowOf(r, u.Book.Roster, sheets[i].List)
 		if !isListed || slices.Contains(found.Downloads, ages[i].Fingerprint) {
 			continue
 		}
@@ -182,11 +191,19 @@ func (u *uploader) findRow(r verdict.Report, sheets []gradebook.Sheet, assignmen
 	return found, latest
 }
 
-func rowOf(r verdict.Report, roster, list *roster.List) (roster.Student, bool) {
-	if roster != nil && r.From.Who.ID != "" {
-		return list.Same(r.From.Who, roster)
+// isOutdated reports whether a table is known to be older than the latest one that lists a student.
+func isOutdated(t, latest collect.Table) bool {
+	if t.List.Worksheet() != nil {
+		return gradebook.IsOlder(t, latest)
 	}
-	if entries := list.Submitters(r.From.Origin.Student); len(entries) == 1 && roster != nil {
+	return compareExports(t, latest) != 0
+}
+
+func rowOf(r report.Report, roster, list *roster.List) (roster.Student, bool) {
+	if roster != nil && r.Who.ID != "" {
+		return list.Same(r.Who, roster)
+	}
+	if entries := list.Submitters(r.From.Origin.Owner()); len(entries) == 1 && roster != nil {
 		return entries[0].Student, true
 	}
 	return list.Named(r.Student)
@@ -275,6 +292,9 @@ func (u *upload) choose(r row, ours roster.Grade) roster.Cell {
 	isForeign := theirs != "" && !slices.Contains(u.record.Ours(p), theirs)
 	isAccepted := u.record.Is(p, theirs, folder.Accepted)
 	partlyByHand, whollyByHand := u.isByHand(p.Student)
+	if last := u.record.Ours(p); isForeign && len(last) > 0 && u.isReduced(p.Student, theirs, last[len(last)-1]) {
+		theirs, isForeign = last[len(last)-1], false
+	}
 	switch {
 	case agrees(theirs, ours):
 		if isForeign && (partlyByHand || isAccepted || u.record.Is(p, theirs, folder.Kept)) {
@@ -295,6 +315,13 @@ func (u *upload) choose(r row, ours roster.Grade) roster.Cell {
 		u.keep(p, ours, latest, downloads)
 	}
 	return cell
+}
+
+// isReduced reports whether Canvas shows the grade that we last wrote, less its own late penalty.
+func (u *upload) isReduced(student, theirs, written string) bool {
+	shown, isNumber := table.Number(theirs)
+	ours, _ := table.Number(written)
+	return isNumber && shown < ours && slices.ContainsFunc(u.Exercises, func(e string) bool { return u.reduced[[2]string{student, e}] })
 }
 
 // replace returns our grade for a cell that may be overwritten, or "" if there is none to write.
@@ -362,5 +389,5 @@ func (u *upload) keep(p folder.Place, ours roster.Grade, latest shown, downloads
 		source = fmt.Sprintf("according to %s; %s does not show it and seems outdated, so download it again", folder.UploadsFile, latest.path)
 	}
 	u.Notices.Decide("%s, %s: the platform has %s (%s), which Faultline did not write, so the upload leaves it alone; Faultline would give %s. To accept it, enter %s under points in %s; to overwrite it, change %s to %s in its last line of %s%s",
-		p.Name, strings.Join(p.Exercises, " and "), theirs, source, cmp.Or(ours.Text, "no grade"), points, u.request.Course.ByHand.Text, folder.Kept, folder.Replaceable, folder.UploadsFile, rivalry)
+		p.Name, strings.Join(p.Exercises, " and "), theirs, source, cmp.Or(ours.Text, "no grade"), points, u.plan.ByHand.Text, folder.Kept, folder.Replaceable, folder.UploadsFile, rivalry)
 }

@@ -147,6 +147,8 @@ func TestNoUploadHasAGradeInQuestion(t *testing.T) {
 
 func TestARoundedDisplayIsNotTheGrade(t *testing.T) {
 	s := newSchool(t, false)
+	s.pupils = s.pupils[1:2]
+	s.saveRoster()
 	s.write("in/00c/Bo Birch_2_assignsubmission_file/"+warmUp+".ipynb", earning(7))
 	download := func(grade, graded string) {
 		s.clock++
@@ -154,20 +156,20 @@ func TestARoundedDisplayIsNotTheGrade(t *testing.T) {
 			"Participant 2,Bo Birch,s2@example.org,"+grade+",5,2025-11-02 10:00,"+graded+"\n")
 	}
 	download("", "-")
-	s.expect("0|7|0|0")
+	s.expect("7")
 	s.expectFiles("moodle-00c.csv Bo:3.5")
 	download("4", "2025-11-20 10:00")
 	for range 2 {
-		s.expect("0|7|0|0")
+		s.expect("7")
 		s.expectFiles()
 	}
 	s.byHand("Bo Birch,00c,8.8\n") // Moodle also displays this as 4.
-	s.expect("0|8.8|0|0")
+	s.expect("8.8")
 	s.expectFiles("moodle-00c.csv Bo:4.4")
 	download("4", "2025-11-30 10:05")
-	s.expect("0|8.8|0|0")
+	s.expect("8.8")
 	s.expectFiles()
 	download("2", "2025-11-30 11:00")
-	s.expect("0|8.8|0|0", "the platform has 2")
+	s.expect("8.8", "the platform has 2")
 	s.expectFiles()
 }

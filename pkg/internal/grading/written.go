@@ -22,7 +22,7 @@ func (c *Class) collectWrittenAnswers() {
 		}
 		name := "answers/" + own.Name + ".txt"
 		list := c.listForBonus
-		if c.request.Course.Listed(own.Name).Written > 0 {
+		if c.plan.Listed(own.Name).Written > 0 {
 			list = c.listForMarks
 		}
 		if text := list(own, c.dir.Path(folder.Out, name)); text != "" {
@@ -34,7 +34,7 @@ func (c *Class) collectWrittenAnswers() {
 // listForMarks returns the text of the file at path, for answers that have a share of the points.
 func (c *Class) listForMarks(own *material.Own, path string) (text string) {
 	var unmarked, missing []string
-	answers := c.Book.WrittenAnswers(own.Name, asRules(c.marks))
+	answers := c.Book.WrittenAnswers(own.Name, c.marks.Rules())
 	hasAnswered := map[string]bool{}
 	for _, a := range answers {
 		hasAnswered[a.Owner] = hasAnswered[a.Owner] || a.Text != ""
@@ -52,11 +52,11 @@ func (c *Class) listForMarks(own *material.Own, path string) (text string) {
 	number := folder.Number(own.Name)
 	if unmarked != nil {
 		c.Notices.Decide("%s: %s is unknown until the written answer is marked: read it in %s, and enter its points in the line of %s whose exercise begins with written%[2]s",
-			strings.Join(slices.Compact(unmarked), ", "), number, path, c.request.Course.ByHand.Text)
+			strings.Join(slices.Compact(unmarked), ", "), number, path, c.plan.ByHand.Text)
 	}
 	if missing != nil {
 		c.Notices.Note("no written answer to %s was found in %s; to mark one that is elsewhere, add a line with the exercise written%[1]s to %[3]s",
-			number, strings.Join(missing, ", "), c.request.Course.ByHand.Text)
+			number, strings.Join(missing, ", "), c.plan.ByHand.Text)
 	}
 	return text
 }
@@ -64,7 +64,7 @@ func (c *Class) listForMarks(own *material.Own, path string) (text string) {
 // listForBonus returns the text of the file at path, for answers that can only earn a bonus.
 func (c *Class) listForBonus(own *material.Own, path string) (text string) {
 	var unmarked []string
-	for _, r := range verdict.Best(c.Reports) {
+	for _, r := range c.Reports {
 		if r.Exercise != own.Name {
 			continue
 		}
@@ -72,16 +72,17 @@ func (c *Class) listForBonus(own *material.Own, path string) (text string) {
 		if err != nil {
 			continue // its report says so
 		}
-		name := cmp.Or(r.From.Who.String(), r.Student)
+		name := r.Name()
 		answer := own.Reader.WrittenAnswer(n)
 		text += listed(fmt.Sprintf("%s (%s)", name, r.Submission), answer.Text)
 		if answer.Text != "" && !answer.IsModel && !r.ByHand {
 			unmarked = append(unmarked, name)
+			c.question(r.Student, r.Exercise)
 		}
 	}
 	if unmarked != nil {
 		c.Notices.Decide("%s: the written answer in %s is not marked: read it in %s, and enter a bonus in %s, even if it is 0; or give it a share of the points, with written in the course file",
-			strings.Join(unmarked, ", "), folder.Number(own.Name), path, c.request.Course.ByHand.Text)
+			strings.Join(unmarked, ", "), folder.Number(own.Name), path, c.plan.ByHand.Text)
 	}
 	return text
 }
@@ -92,14 +93,14 @@ func listed(heading, answer string) string {
 }
 
 // linesForMarks returns a report for each line that the table of points by hand needs for written answers.
-func (c *Class) linesForMarks() (lines []verdict.Report) {
-	for _, e := range c.request.Course.Exercises {
+func (c *Class) linesForMarks() (lines []report.Report) {
+	for _, e := range c.plan.Exercises {
 		if e.Written == 0 {
 			continue
 		}
-		for _, a := range c.Book.WrittenAnswers(e.Name, asRules(c.marks)) {
+		for _, a := range c.Book.WrittenAnswers(e.Name, c.marks.Rules()) {
 			if a.NeedsMark {
-				lines = append(lines, verdict.Report{Student: a.Owner, Exercise: c.lineOf(a), From: verdict.Submission{Who: a.Who}})
+				lines = append(lines, report.Report{Student: a.Owner, Who: a.Who, Verdict: verdict.Verdict{Exercise: c.lineOf(a)}})
 			}
 		}
 	}
@@ -118,21 +119,21 @@ func (c *Class) lineOf(a gradebook.WrittenAnswer) string {
 
 // mayBeMisplaced reports whether a line would replace a whole grade by a number that may be meant for its
 // written answer. It then asks about the line.
-func (r *Run) mayBeMisplaced(file HandFile, m report.Mark) bool {
+func (c *Class) mayBeMisplaced(file handFile, m gradebook.Mark) bool {
 	if m.Points == nil || m.Relative || m.HasUnit || m.Comment != "" {
 		return false
 	}
 	points := float64(*m.Points) + m.Fraction
-	if points == 0 || points > float64(r.Book.Course.Listed(m.Exercise).Written) {
+	if points == 0 || points > float64(c.Book.Course.Listed(m.Exercise).Written) {
 		return false
 	}
-	r.Notices.Decide("%s, line %d, for %s, is not used: its %s would replace the whole grade. If it is the mark of the written answer, move it to the line whose exercise begins with written%s; otherwise add a comment to confirm it",
+	c.Notices.Decide("%s, line %d, for %s, is not used: its %s would replace the whole grade. If it is the mark of the written answer, move it to the line whose exercise begins with written%s; otherwise add a comment to confirm it",
 		file.Path, m.Line, cmp.Or(m.Name, m.Student), rules.Number(points), folder.Number(m.Exercise))
 	return true
 }
 
 // acceptsMark reports whether a line that marks a written answer can be used, and otherwise says why not.
-func (r *Run) acceptsMark(file HandFile, m report.Mark, share int) bool {
+func (c *Class) acceptsMark(file handFile, m gradebook.Mark, share int) bool {
 	line, _ := rules.WrittenFor(m.Exercise)
 	most := cmp.Or(line.OutOf, share)
 	var reason string
@@ -146,6 +147,6 @@ func (r *Run) acceptsMark(file HandFile, m report.Mark, share int) bool {
 	default:
 		return true
 	}
-	r.Notices.Decide("%s, line %d, for %s, is not used: %s", file.Path, m.Line, cmp.Or(m.Name, m.Student), reason)
+	c.Notices.Decide("%s, line %d, for %s, is not used: %s", file.Path, m.Line, cmp.Or(m.Name, m.Student), reason)
 	return false
 }

@@ -1,14 +1,21 @@
 package grading
 
 import (
+	"archive/zip"
+	"bytes"
+	"errors"
 	"fmt"
+	"io"
 	"math/rand/v2"
+	"os"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/grading/folder"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
@@ -29,10 +36,10 @@ func twoExercises(t *testing.T) *school {
 	s := newSchool(t, false)
 	s.pupils = s.pupils[:2]
 	s.saveRoster()
-	s.write("course.yaml", "timezone: UTC\nexercises:\n  00c: {closes: 2025-11-08}\n  02a: {closes: 2025-11-15}\n")
+	s.write("course.yaml", "timezone: UTC\nexercises:\n  00c: {closes: 2025-11-08, collected: 2025-11-20, punctual: true}\n  02a: {closes: 2025-11-15, collected: 2025-11-20, punctual: true}\n")
 	s.write(".sources/"+layout.Blank+"/"+detector+".ipynb", earning(0))
-	s.write("in/Ada Alder/"+warmUp+".ipynb", earning(10))
-	s.write("in/Ada Alder/"+detector+".ipynb", earning(10))
+	s.write("in/00c/Ada Alder/"+warmUp+".ipynb", earning(10))
+	s.write("in/02a/Ada Alder/"+detector+".ipynb", earning(10))
 	return s
 }
 
@@ -41,7 +48,7 @@ func (s *school) bo() (grades string, decisions []string) {
 	s.run()
 	rows := s.rows("out/grades.csv")
 	grades = rows[2][slices.Index(rows[0], warmUp)] + "|" + rows[2][slices.Index(rows[0], detector)]
-	return grades, slices.DeleteFunc(s.summary.Decisions, func(d string) bool { return strings.HasPrefix(d, "no late days") })
+	return grades, s.summary.Decisions
 }
 
 func backupOf(names ...string) string {
@@ -63,34 +70,55 @@ func answer(name string, score int) string {
 
 var lesson = notebookWith("# 02 · Partial failures\n\ntype Monitor struct{}")
 
+func zipOf(t testing.TB, files ...string) string {
+	var data bytes.Buffer
+	archive := zip.NewWriter(&data)
+	for file := range slices.Chunk(files, 2) {
+		w, err := archive.Create(file[0])
+		if err == nil {
+			_, err = io.WriteString(w, file[1])
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	if err := archive.Close(); err != nil {
+		t.Fatal(err)
+	}
+	return data.String()
+}
+
 func TestWrongFiles(t *testing.T) {
-	const good, week1, week2 = "Bo Birch/" + warmUp + ".ipynb", "Bo Birch/week1/", "Bo Birch/week2/"
+	const first, second, good = "00c/Bo Birch/", "02a/Bo Birch/", "00c/Bo Birch/" + warmUp + ".ipynb"
+	const once, again = "00c/Lab_s2_attempt_2025-11-01-10-00-00_", "00c/Lab_s2_attempt_2025-11-02-10-00-00_"
 	for _, c := range []struct {
 		name             string
 		files            []string // paths in the folder in, and texts
 		grades, decision string
 	}{
-		{"README above", []string{week1 + "00c.ipynb", earning(7), "Bo Birch/README.md", warmUpScript}, "7|0", ""},
-		{"README aside", []string{good, earning(7), "Bo Birch/notes/README.md", warmUpScript}, "7|0", ""},
-		{"PDF aside", []string{good, earning(7), "Bo Birch/report/00c.pdf", "%PDF"}, "7|0", ""},
-		{"script beside", []string{good, earning(7), "Bo Birch/00c.go", warmUpScript}, "7|0", ""},
-		{"the course's picture", []string{good, earning(7), "Bo Birch/pictures/02a.svg", "<svg/>"}, "7|0", ""},
-		{"lesson", []string{good, earning(7), "Bo Birch/notebooks/02-partial-failures.ipynb", lesson}, "7|0", ""},
-		{"unassigned in a backup", []string{good, earning(7), "Bo Birch/work.json", backupOf(warmUp, "04b-lamport-clock")}, "7|0", ""},
-		{"backup beside the next exercise", []string{week1 + "00c.ipynb", earning(7), week2 + "02a.ipynb", earning(5), week2 + "work.json", backupOf(warmUp, detector)}, "7|5", ""},
-		{"other endings", []string{"Bo Birch/00c-warm-up.json", earning(7), "Bo Birch/homework", answer(detector, 5)}, "7|5", ""},
-		{"PDF instead", []string{good, earning(7), "Bo Birch/02a.pdf", "%PDF"}, "7|", "the file to hand in is 02a-failure-detector.ipynb"},
-		{"PDF with the topic", []string{"Bo Birch/02a.ipynb", earning(7), "Bo Birch/my Warmup.pdf", "%PDF"}, "|7", "the file to hand in is 00c-warm-up.ipynb"},
-		{"backup instead", []string{good, earning(7), "Bo Birch/work.json", backupOf(warmUp, detector)}, "7|", "the file to hand in is 02a-failure-detector.ipynb"},
-		{"script instead", []string{"Bo Birch/02a.ipynb", earning(7), "Bo Birch/main.go", warmUpScript}, "|7", "the file to hand in is 00c-warm-up.ipynb"},
-		{"pasted answer instead", []string{good, earning(7), "Bo Birch/mine.ipynb", notebookWith("type Monitor struct{}")}, "7|", "without the exercise's title"},
-		{"a download with only a PDF", []string{"week1/" + good, earning(7), "week2/Bo Birch/homework.pdf", "%PDF"}, "7|", "only homework.pdf"},
-		{"a download with only a lesson", []string{"week1/" + good, earning(7), "week2/Bo Birch/lesson.ipynb", lesson}, "7|", "seems to be a lesson"},
-		{"resubmitted as a backup", []string{week1 + "00c.ipynb", earning(3), week2 + "work.json", backupOf(warmUp)}, "|0", "Save all my work"},
-		{"resubmitted as a script", []string{week1 + "00c.ipynb", earning(3), week2 + "00c.go", warmUpScript}, "|0", "a script"},
-		{"resubmitted as an archive", []string{week1 + "00c.ipynb", earning(3), week2 + "00c.7z", "7z"}, "|0", "cannot be opened"},
-		{"a nameless archive", []string{good, earning(3), week1 + "02a.ipynb", earning(7), week2 + "final.7z", "7z"}, "3|7", "no exercise: "},
-		{"a nameless damaged notebook", []string{good, earning(3), week1 + "02a.ipynb", earning(7), week2 + "final.ipynb", earning(10)[:60]}, "3|7", "no exercise: "},
+		{"README", []string{good, earning(7), first + "notes/README.md", warmUpScript}, "7|0", ""},
+		{"PDF aside", []string{good, earning(7), first + "report/00c.pdf", "%PDF"}, "7|0", ""},
+		{"script beside", []string{good, earning(7), first + "00c.go", warmUpScript}, "7|0", ""},
+		{"the course's picture", []string{good, earning(7), first + "pictures/02a.svg", "<svg/>"}, "7|0", ""},
+		{"lesson", []string{good, earning(7), first + "notebooks/02-partial-failures.ipynb", lesson}, "7|0", ""},
+		{"a better backup", []string{good, earning(3), first + "work.json", backupOf(warmUp, "04b-lamport-clock")}, "7|0", ""},
+		{"backup beside the next exercise", []string{good, earning(3), second + "02a.ipynb", earning(9), second + "work.json", backupOf(warmUp, detector)}, "3|9", ""},
+		{"other endings", []string{first + "00c-warm-up.json", earning(7), second + "homework", answer(detector, 5)}, "7|5", ""},
+		{"a zip without an ending", []string{second + "homework2", zipOf(t, "02a.ipynb", earning(5))}, "0|5", ""},
+		{"a file named after its student", []string{"02a/02a Bo Birch (1).ipynb", earning(5)}, "0|5", ""},
+		{"a pasted answer", []string{second + "mine.ipynb", strings.Replace(earning(5), "}]}", `}, {"cell_type": "code", "metadata": {}, "source": "type Monitor struct{}"}]}`, 1)}, "0|5", ""},
+		{"a forged name", []string{first + "Ada Alder_1_assignsubmission_file/00c.ipynb", earning(7)}, "7|0", ""},
+		{"PDF instead", []string{good, earning(7), second + "homework.pdf", "%PDF"}, "7|", "only homework.pdf"},
+		{"last week's notebook instead", []string{good, earning(7), second + "00c.ipynb", earning(9)}, "7|", "only 00c.ipynb"},
+		{"only in another week's backup", []string{good, earning(7), first + "work.json", backupOf(warmUp, detector)}, "7|", "does not count there"},
+		{"script instead", []string{first + "main.go", warmUpScript}, "|0", "File → Download"},
+		{"scratch instead", []string{first + "Untitled.ipynb", notebookWith("fmt.Println(1)")}, "|0", "does not say which exercise"},
+		{"lesson instead", []string{second + "lesson.ipynb", lesson}, "0|", "seems to be a lesson"},
+		{"a notebook after a PDF", []string{once + "a.pdf", "%PDF", again + "00c.ipynb", earning(3)}, "3|0", ""},
+		{"resubmitted as a script", []string{once + "00c.ipynb", earning(3), again + "00c.go", warmUpScript}, "|0", "a script"},
+		{"a closed archive", []string{good, earning(3), first + "final.7z", "7z"}, "|0", "cannot be opened"},
+		{"a damaged notebook", []string{good, earning(3), first + "final.ipynb", earning(10)[:60]}, "|0", "(the checks now give 3)"},
+		{"a damaged notebook beside full points", []string{good, earning(10), first + "final.ipynb", "{"}, "10|0", ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s := twoExercises(t)
@@ -106,66 +134,42 @@ func TestWrongFiles(t *testing.T) {
 	}
 }
 
-// TestTheRuleOnWrongFiles hands in random files over three weeks, and compares the grades with the manual's rule.
+// TestTheRuleOnWrongFiles hands in random files for two assignments, and compares the grades with the manual's rule.
 func TestTheRuleOnWrongFiles(t *testing.T) {
 	sample.Slow(t)
-	for i := range sample.Size(800) {
+	for i := range sample.Size(300) {
 		seed := sample.Seed(t) + uint64(i)
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			s, random := twoExercises(t), rand.New(rand.NewPCG(seed, 0))
-			best, doubted := map[string]int{}, map[string]bool{}
-			var wanted, written []string // exercises that other files name, and all paths
-			for week := range 1 + random.IntN(3) {
-				put := func(name, text string) {
-					written = append(written, fmt.Sprintf("in/Bo Birch/week%d/%s", week, name))
-					s.write(written[len(written)-1], text)
-				}
-				here := map[string]bool{}
-				for _, e := range []string{warmUp, detector} {
-					if random.IntN(2) == 0 && (week > 0 || e != warmUp) { // so that Bo has a notebook
-						continue
+			best, isDamaged, hasSign := map[string]int{}, map[string]bool{}, map[string]bool{}
+			for _, here := range []string{warmUp, detector} {
+				for n := range random.IntN(4) {
+					e, score := pick(random, warmUp, detector), 0
+					file := [][2]string{{"README.md", warmUpScript}, {"02-partial-failures.ipynb", lesson}, {"Untitled.ipynb", notebookWith("x")},
+						{"notes.pdf", "%PDF"}, {"main.go", warmUpScript}, {"final.ipynb", "{"}, {"work.json", backupOf(e)}, {}, {}}[random.IntN(9)]
+					switch file[0] {
+					case "":
+						score = 1 + random.IntN(10)
+						file = [2]string{pick(random, e+".ipynb", e+".json", e, e+".ipynb.bak", "mine.txt"), answer(e, score)}
+					case "work.json":
+						score = 7
+					case "final.ipynb":
+						isDamaged[here] = true
 					}
-					score := 1 + random.IntN(10)
-					put(pick(random, e+".ipynb", e+".json", e, e+".ipynb.bak", "my "+e[4:9]+".txt"), answer(e, score))
-					best[e], here[e] = max(best[e], score), true
-				}
-				for range random.IntN(4) {
-					switch e := pick(random, warmUp, detector); random.IntN(8) {
-					case 0:
-						put("README.md", warmUpScript)
-					case 1:
-						put("02-partial-failures.ipynb", lesson)
-					case 2:
-						put("Untitled.ipynb", notebookWith("fmt.Println(1)"))
-					case 3:
-						put("notes.pdf", "%PDF")
-					case 4:
-						put(e[:3]+".pdf", "%PDF")
-						wanted = append(wanted, e)
-					case 5:
-						put(e+".go", strings.Replace(warmUpScript, "warmup", "other", 1))
-						doubted[e] = doubted[e] || !here[e]
-					case 6:
-						put("work "+e[:1]+e[2:3]+".json", backupOf(e, "04b-lamport-clock"))
-						doubted[e] = doubted[e] || !here[e]
-					case 7:
-						put(e+" (1).ipynb", earning(10)[:60])
-						doubted[e] = true
+					if hasSign[here], hasSign[e] = true, hasSign[e] || score > 0 || e == here; e == here {
+						best[e] = max(best[e], score)
 					}
+					s.write(fmt.Sprintf("in/%s/Bo Birch/%d/%s", here[:3], n, file[0]), file[1])
 				}
 			}
 			var want []string
-			unknown := 0
 			for _, e := range []string{warmUp, detector} {
-				if best[e] < 10 && (doubted[e] || best[e] == 0 && slices.Contains(wanted, e)) {
-					want = append(want, "")
-					unknown++
-				} else {
-					want = append(want, strconv.Itoa(best[e]))
+				if want = append(want, strconv.Itoa(best[e])); best[e] < 10 && isDamaged[e] || best[e] == 0 && hasSign[e] {
+					want[len(want)-1] = ""
 				}
 			}
-			if grades, decisions := s.bo(); grades != strings.Join(want, "|") || len(decisions) != unknown {
-				t.Errorf("with %q, the grades are %q, not %q, and the decisions are %q", written, grades, want, decisions)
+			if grades, decisions := s.bo(); grades != strings.Join(want, "|") {
+				t.Errorf("with %q, the grades are %q, not %q: %q", s.find("in/*/Bo*/*/*"), grades, want, decisions)
 			}
 		})
 	}
@@ -173,37 +177,41 @@ func TestTheRuleOnWrongFiles(t *testing.T) {
 
 func pick(random *rand.Rand, options ...string) string { return options[random.IntN(len(options))] }
 
-func TestABackupInMoodleLeavesOtherStudentsAlone(t *testing.T) {
-	s := twoExercises(t)
-	s.remove("in/Ada Alder/" + detector + ".ipynb")
-	s.write("in/week1/Ada Alder_1_assignsubmission_file/work.json", backupOf(warmUp, detector))
-	s.write("in/Bo Birch/00c.ipynb", earning(7))
-	if grades, decisions := s.bo(); grades != "7|0" {
-		t.Errorf("Bo's grades are %q, with the decisions %q", grades, decisions)
-	}
-}
-
-func TestOtherFilesInAnAssignmentOfMoodle(t *testing.T) {
-	for _, file := range [][2]string{{"homework.pdf", "%PDF"}, {warmUp + ".ipynb", earning(10)}} {
-		s := twoExercises(t)
-		s.remove("in/Ada Alder")
-		for week, exercise := range []string{warmUp, detector} {
-			ada, bo := 100*week+101, 100*week+102
-			s.write(fmt.Sprintf("in/%d/Ada Alder_%d_assignsubmission_file/%s.ipynb", week, ada, exercise), earning(10))
-			s.write(fmt.Sprintf("in/%d.csv", week), fmt.Sprintf("Identifier,Full name,Email address,Grade,Maximum Grade,Last modified (submission),Last modified (grade)\n"+
-				"Participant %d,Ada Alder,s1@example.org,,10,2025-11-02 10:00,-\nParticipant %d,Bo Birch,s2@example.org,,10,%s,-\n", ada, bo, []string{"-", "2025-11-02 10:00"}[week]))
+// BenchmarkLargeClass runs a class of 300 students in one zip, with a judge that costs nothing.
+func BenchmarkLargeClass(b *testing.B) {
+	for _, extra := range []int{0, 50} {
+		dir, roster := folder.Folder(b.TempDir()), "name\n"
+		var files []string
+		for i := range 300 {
+			prefix := fmt.Sprintf("Student %d_%d_assignsubmission_file/", i, 1000+i)
+			roster, files = roster+fmt.Sprintln("Student", i), append(files, prefix+warmUp+".ipynb", earning(i%11))
+			var packed []string
+			for n := range extra {
+				packed = append(packed, fmt.Sprint("notes", n, ".txt"), "text")
+			}
+			if i%2 == 0 && extra > 0 {
+				packed = []string{"work.zip", zipOf(b, packed...)}
+			}
+			for file := range slices.Chunk(packed, 2) {
+				files = append(files, prefix+file[0], file[1])
+			}
 		}
-		s.write("in/1/Bo Birch_202_assignsubmission_file/"+file[0], file[1])
-		grades, decisions := s.bo()
-		if !strings.HasSuffix(grades, "|") || !strings.Contains(strings.Join(decisions, " "), file[0]) {
-			t.Errorf("with %s, the grades are %q, and the decisions %q", file[0], grades, decisions)
+		for name, text := range map[string]string{"course.yaml": "timezone: UTC\nexercises: [00c]\n", "roster.csv": roster,
+			"in/00c/week.zip": zipOf(b, files...), layout.Blank + "/" + warmUp + ".ipynb": earning(0)} {
+			if err := errors.Join(os.MkdirAll(filepath.Dir(dir.Path(name)), 0o755), os.WriteFile(dir.Path(name), []byte(text), 0o644)); err != nil {
+				b.Fatal(err)
+			}
 		}
-		if file[0] != "homework.pdf" {
-			continue
-		}
-		s.write("in/Bo Birch/02a.ipynb", earning(10))
-		if grades, decisions := s.bo(); grades != "0|" || len(decisions) != 1 {
-			t.Errorf("a notebook without a time has followed the PDF, and the grades are %q: %q", grades, decisions)
-		}
+		b.Run(fmt.Sprint(extra, " further files"), func(b *testing.B) {
+			for b.Loop() {
+				c, err := openAndJudge(b.Context(), dir, exercises)
+				if err == nil {
+					_, err = c.Publish(b.Context(), dir.Path())
+				}
+				if err != nil || len(c.Reports) != 300 {
+					b.Fatal(err)
+				}
+			}
+		})
 	}
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/lamportclock"
 	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/internal/site/kernel"
@@ -158,7 +159,7 @@ func passedByGrader(t *testing.T, grader *verdict.Grader, n *notebook.Notebook, 
 	if err := n.Write(path); err != nil {
 		t.Fatal(err)
 	}
-	reports, err := grader.Grade(t.Context(), []verdict.Submission{{Name: path, Path: path}})
+	reports, err := grader.Grade(t.Context(), []collect.Submission{{Name: path, Path: path}})
 	if err != nil || !reports[0].Judged() || reports[0].Score != points {
 		t.Fatalf("want %d points from the grader, got %+v (%v)", points, reports, err)
 	}

@@ -1,30 +1,25 @@
 package notebook
 
 import (
+	"bytes"
 	"encoding/json"
 	"errors"
 	"regexp"
+	"slices"
 	"strings"
 )
 
 // WrongFile explains what to hand in instead, if a file is one that the lab saves besides notebooks.
 // Otherwise it returns nil. The data must be UTF-8.
 func WrongFile(data []byte) error {
-	if kind := FileKind(data); kind != "" {
-		return Instead(kind, "the exercise's notebook (.ipynb)")
+	const wanted = "the exercise's notebook (.ipynb)"
+	switch {
+	case InBackup(data) != nil:
+		return Instead("the backup from Save all my work", wanted)
+	case HasCheck(string(data)):
+		return Instead("a script or text exported from a notebook", wanted)
 	}
 	return nil
-}
-
-// FileKind describes a file that the lab saves besides notebooks. It returns "" for any other file.
-func FileKind(data []byte) string {
-	if _, isBackup := BackupPaths(data); isBackup {
-		return "the backup from Save all my work"
-	}
-	if HasCheck(string(data)) {
-		return "a script or text exported from a notebook"
-	}
-	return ""
 }
 
 // Instead returns the error that asks for a notebook in place of another kind of file.
@@ -32,35 +27,25 @@ func Instead(kind, notebook string) error {
 	return errors.New("it is " + kind + ", which cannot be graded: the file to hand in is " + notebook + ", from File → Download")
 }
 
-// BackupPaths returns the paths of the notebooks in a file from Save all my work.
-func BackupPaths(data []byte) (paths []string, isBackup bool) {
+// Saved is a notebook in a backup.
+type Saved struct {
+	Path    string
+	Content json.RawMessage
+}
+
+// InBackup returns the notebooks in a file from Save all my work. It returns nil only for another kind of file.
+func InBackup(data []byte) []Saved {
 	var backup struct {
 		Format int `json:"faultline_work"`
-		Files  []struct{ Path string }
+		Files  []Saved
 	}
-	if json.Unmarshal(data, &backup) != nil || backup.Format <= 0 {
-		return nil, false
+	if !bytes.Contains(data, []byte(`"faultline_work"`)) || json.Unmarshal(data, &backup) != nil || backup.Format <= 0 {
+		return nil
 	}
-	for _, file := range backup.Files {
-		if strings.HasSuffix(file.Path, ".ipynb") {
-			paths = append(paths, file.Path)
-		}
-	}
-	return paths, true
+	return slices.DeleteFunc(append([]Saved{}, backup.Files...), func(file Saved) bool { return !strings.HasSuffix(file.Path, ".ipynb") })
 }
 
-var (
-	checkedPackage = regexp.MustCompile(card + `(\w+)\.Check\(`)
-	lessonTitle    = regexp.MustCompile(`^# (\d\d(\.\d)? · |Start here)`)
-)
-
-// CheckedPackage returns the name of the package whose check a script runs first, or "".
-func CheckedPackage(script []byte) string {
-	if m := checkedPackage.FindSubmatch(script); m != nil {
-		return string(m[1])
-	}
-	return ""
-}
+var lessonTitle = regexp.MustCompile(`^# (\d\d(\.\d)? · |Start here)`)
 
 // IsLesson reports whether the text of a notebook begins with a lesson's title.
 func IsLesson(text string) bool { return lessonTitle.MatchString(text) }

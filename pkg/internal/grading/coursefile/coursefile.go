@@ -7,11 +7,14 @@
 package coursefile
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
 )
 
 // Names are the names under which a course file is found without being asked for.
@@ -27,8 +30,8 @@ type Course struct {
 	ByHand     Value
 	Secret     string
 	Percent    float64 // of an exercise's points, for each late day
-	FileTimes  bool
-	NoPages    bool // whether the site leaves out the lessons' pages
+	LateBy     string  // see [rules.Rules]
+	NoPages    bool    // whether the site leaves out the lessons' pages
 	Exercises  []Exercise
 	Extensions []Extension
 	Teams      []Team
@@ -50,9 +53,21 @@ type Exercise struct {
 	Points    int       // 0 means the exercise's own points
 	Deadline  time.Time // zero means no deadline
 	Closes    time.Time // no later attempt counts; zero means never
+	Collected time.Time // the instructor has collected all work until then; zero means not yet
+	Punctual  bool      // work without any time has met the deadline
 	Written   int       // the part of Points that a written answer earns
 	OwnCode   int       // the points for the questions on a student's own code; 0 means the default
 	Worksheet Value     // the path of Moodle's grading worksheet
+	Line      int
+}
+
+// Due returns the deadline, or else the closing time.
+func (e Exercise) Due() time.Time { return cmp.Or(e.Deadline, e.Closes) }
+
+// Rule returns the exercise as the rules take it, given all its points.
+func (e Exercise) Rule(points int) rules.Exercise {
+	return rules.Exercise{Name: e.Name, Points: float64(points), Written: float64(e.Written), Deadline: e.Deadline, Closes: e.Closes,
+		Collected: e.Collected, Individual: e.Name == quiz.Graded.Name}
 }
 
 // Extension gives a student or a team a later deadline. Either Until or Days is set.

@@ -26,7 +26,7 @@ roster: lists/class.csv
 secret: 007
 late:
   percent_per_day: 12.5
-  file_times: false
+  by: Canvas
 exercises:
   03a:
     points: 20
@@ -49,9 +49,9 @@ func TestRead(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	got := fmt.Sprintln(c.Version, c.Roster, c.Secret, c.Percent, c.FileTimes, c.Names(), c.Points(), c.Exercises[0].Deadline.UTC().Format(time.DateTime),
+	got := fmt.Sprintln(c.Version, c.Roster, c.Secret, c.Percent, c.LateBy, c.Names(), c.Points(), c.Exercises[0].Deadline.UTC().Format(time.DateTime),
 		c.Exercises[1].Deadline.UTC().Format(time.DateTime), c.Extensions[0].Student, c.Extensions[0].Exercises, c.Extensions[1].Student, c.Extensions[1].Days, c.Teams)
-	want := "{v1.2.0 1} {term/lists/class.csv 2} 007 12.5 false [03a-exactly-once 04b-lamport-clock] map[03a-exactly-once:20] 2026-11-04 04:59:00 " +
+	want := "{v1.2.0 1} {term/lists/class.csv 2} 007 12.5 canvas [03a-exactly-once 04b-lamport-clock] map[03a-exactly-once:20] 2026-11-04 04:59:00 " +
 		"2026-11-11 04:59:59 {Jörg 14} [03a-exactly-once] {no 17} 2 [{{red 20} [{0123 20} {Müller 20}] []}]\n"
 	if got != want {
 		t.Errorf("%snot\n%s", got, want)
@@ -76,7 +76,7 @@ func TestCourseFileAsPeopleSaveIt(t *testing.T) {
 	for name, text := range map[string]string{
 		"UTF-16": utf16, "Windows-1252": latin, "a byte order mark": "\ufeff" + sampleFile, "CRLF": with("\n", "\r\n"), "CR": with("\n", "\r"),
 		"no last newline": strings.TrimSpace(sampleFile), "document markers": "---\n" + sampleFile + "---\n", "comments": with("\n", " # a comment\n\n"),
-		"no-break spaces": with("  ", "\u00a0\u00a0"), "capitals": with("roster", "Roster", "03a", "03A", "false", "No"), "dashes": with("percent_per_day", "percent-per day"),
+		"no-break spaces": with("  ", "\u00a0\u00a0"), "capitals": with("roster", "Roster", "03a", "03A", "Canvas", "CANVAS"), "dashes": with("percent_per_day", "percent-per day"),
 		"backslashes": with("lists/", `lists\`), "a decimal comma and a sign": with("12.5", "12,5 %"), "quoted": with("2026-11-03 23:59", `"2026-11-03 23:59"`, "20\n", "'20.0'\n"),
 		"a 12-hour clock": with("23:59", "11:59 pm"), "ISO": with("03 23:59", "3T23:59:00"), "full names": with("04b", "04b-lamport-clock"),
 		"a list of exercises": with("  03a:", "- 03a:", "  04b:", "- 04b:"), "members on lines": with(" [0123, Müller]", "\n    - 0123\n    - Müller"),
@@ -107,7 +107,8 @@ func TestMistakesAreReportedWithTheirLine(t *testing.T) {
 		{"007", "“007”", "line 3: the value starts with a typographic"},
 		{"12.5", "110", `line 5: "110" is not a percentage`},
 		{"  percent", "\tpercent", "line 5: YAML does not allow tabs"},
-		{"false", "maybe", `line 6: "maybe" is neither`},
+		{"by: Canvas", "file_times: maybe", `line 6: "maybe" is neither`},
+		{"by: Canvas", "file_times: true", "line 6: copying a file changes its time"},
 		{"  03a:", "  99z:", `line 8: no exercise is called "99z"`},
 		{"points: 20", "points: 2", "line 9: 2 points are too few"},
 		{"points: 20", "written: 2", "line 9: 03a-exactly-once has no written answer"},

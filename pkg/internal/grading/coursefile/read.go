@@ -15,6 +15,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/course/added"
+	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
 	"github.com/faultline-go/faultline/pkg/internal/text/saved"
 )
 
@@ -112,7 +113,12 @@ func (r *reader) course(top *yaml.Node) {
 		"late": func(n *yaml.Node) {
 			r.fields(n, "percent_per_day: 10", settings{
 				"percent_per_day": func(n *yaml.Node) { r.Percent = r.percent(n) },
-				"file_times":      func(n *yaml.Node) { r.FileTimes = r.flag(n) },
+				"by":              r.lateBy,
+				"file_times": func(n *yaml.Node) {
+					if r.flag(n) {
+						r.fail(n, "copying a file changes its time, so file_times cannot be used: remove it, and enter the times in times.csv")
+					}
+				},
 			})
 		},
 		"exercises": keep("exercises"), "extensions": keep("extensions"), "teams": keep("teams"), "resits": keep("resits"),
@@ -144,6 +150,12 @@ func (r *reader) course(top *yaml.Node) {
 	}
 }
 
+func (r *reader) lateBy(n *yaml.Node) {
+	if r.LateBy = strings.ToLower(r.value(n).Text); r.LateBy != rules.ByFaultline && r.LateBy != rules.ByCanvas {
+		r.fail(n, "by is %q: write %s or %s", n.Value, rules.ByFaultline, rules.ByCanvas)
+	}
+}
+
 func (r *reader) zone(n *yaml.Node) {
 	zone, err := time.LoadLocation(r.value(n).Text)
 	if err != nil {
@@ -168,11 +180,13 @@ func (r *reader) addExercise(name, values *yaml.Node) {
 	if slices.Contains(r.Names(), known.Name) {
 		r.fail(name, "%s is listed twice", known.Name)
 	}
-	e := Exercise{Name: known.Name}
+	e := Exercise{Name: known.Name, Line: name.Line}
 	var scale *yaml.Node // the last setting that changes the points of the checks
 	r.fields(values, "points: 20", settings{
 		"deadline":  func(n *yaml.Node) { e.Deadline = r.time(n) },
 		"closes":    func(n *yaml.Node) { e.Closes = r.time(n) },
+		"collected": func(n *yaml.Node) { e.Collected = r.time(n) },
+		"punctual":  func(n *yaml.Node) { e.Punctual = r.flag(n) },
 		"own_code":  func(n *yaml.Node) { e.OwnCode = r.whole(n) },
 		"worksheet": func(n *yaml.Node) { e.Worksheet = r.path(n) },
 		"points": func(n *yaml.Node) {

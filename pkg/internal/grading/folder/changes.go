@@ -1,15 +1,14 @@
 package folder
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/grading/gradebook"
+	"github.com/faultline-go/faultline/pkg/internal/grading/report"
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
-	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/internal/text/wording"
 )
 
@@ -37,14 +36,14 @@ const (
 	excused = "excused"
 )
 
-func resultsOf(reports []verdict.Report) (results []result) {
-	for _, r := range verdict.Best(reports) {
-		one := result{Student: r.Student, Name: nameOf(r), Exercise: r.Exercise, Points: noGrade, Most: r.MaxScore,
+func resultsOf(reports []report.Report) (results []result) {
+	for _, r := range reports {
+		one := result{Student: r.Student, Name: r.Name(), Exercise: r.Exercise, Points: noGrade, Most: r.MaxScore,
 			File: r.Submission, Lateness: r.Lateness, Team: r.Team, Score: r.Score, Penalty: r.Penalty, ByHand: r.ByHand}
 		one.Checks = r.Own.Fingerprint
 		one.Given = r.Own.Given
 		if r.Own.Reader != nil && len(r.Checks) > 0 {
-			one.Written = r.MaxScore - r.Verdict().Max()
+			one.Written = r.MaxScore - r.Shown().Max()
 		}
 		one.IsHeld = r.Own.Problem != nil
 		if r.Unknown != "" {
@@ -54,14 +53,10 @@ func resultsOf(reports []verdict.Report) (results []result) {
 		} else if r.Judged() {
 			one.Points = rules.Number(r.Points())
 		}
-		if r.Exercise != "" {
-			results = append(results, one)
-		}
+		results = append(results, one)
 	}
 	return results
 }
-
-func nameOf(r verdict.Report) string { return cmp.Or(r.From.Who.String(), r.Student) }
 
 // Number returns the number with which an exercise's name begins.
 func Number(exercise string) string {
@@ -70,7 +65,7 @@ func Number(exercise string) string {
 }
 
 // Changes describes each grade that differs from the last run's. First grades are only counted.
-func (last LastRun) Changes(reports []verdict.Report) (changes []string) {
+func (last LastRun) Changes(reports []report.Report) (changes []string) {
 	before, first := map[[2]string]result{}, map[string]int{}
 	for _, old := range last.Grades {
 		before[old.key()] = old
@@ -148,36 +143,29 @@ func reason(old, now result) string {
 }
 
 // Unsettled describes the grades that need a decision. Students who share a cause share a line.
-func Unsettled(reports []verdict.Report) (decisions []string) {
+func Unsettled(reports []report.Report, now time.Time) (decisions []string) {
 	var causes []string
 	names := map[string][]string{}
-	scores := checksScores(reports)
-	for _, r := range verdict.Best(reports) {
-		var cause string
+	for _, r := range reports {
+		number, name := Number(r.Exercise), r.Name()
+		cause := number + " is unknown: " + r.Unknown
 		switch {
-		case r.Exercise == "" && !isDamaged(r.From):
-			continue // a grade that the file could change names it
-		case r.Exercise == "":
-			cause = "no exercise: " + cmp.Or(r.Unknown, r.Error+"; ask the student for the notebook, and then remove this file")
 		case r.Lack == rules.NoChecks, r.Lack == rules.NoMark:
 			continue // the exercise has one decision for all of them
-		case r.Lack == rules.NoWorksheet:
-			cause = Number(r.Exercise) + " is unknown: " + gradebook.NoWorksheet
 		case r.Lack == rules.NoDownload:
-			cause = Number(r.Exercise) + " is unknown: " + r.Unknown + ", or enter the points in by-hand.csv (0 for a student who was absent)"
+			cause = fmt.Sprintf("%s has closed, and no work was found, which would give 0: download or collect the submissions once more, and then write this line under %[1]s in the course file: collected: %s",
+				number, now.Local().Format("2006-01-02 15:04"))
 		case r.Unknown != "":
-			cause = Number(r.Exercise) + " is unknown: " + r.Unknown
+			if r.Lack == 0 && len(r.Checks) > 0 && !r.Broken {
+				name += fmt.Sprintf(" (the checks now give %d)", r.Score)
+			}
 		case r.Untouched && !r.ByHand:
-			cause = Number(r.Exercise) + " has 0 points, because the notebook seems untouched: ask whether the work is in another file, or confirm the 0 by hand"
+			cause = number + " has 0 points, because the notebook seems untouched: ask whether the work is in another file, or confirm the 0 by hand"
 		default:
 			continue
 		}
 		if names[cause] == nil {
 			causes = append(causes, cause)
-		}
-		name := nameOf(r)
-		if score, isChecked := scores[[2]string{r.Student, r.Exercise}]; isChecked {
-			name += fmt.Sprintf(" (the checks now give %d)", score)
 		}
 		names[cause] = append(names[cause], name)
 	}
@@ -185,21 +173,4 @@ func Unsettled(reports []verdict.Report) (decisions []string) {
 		decisions = append(decisions, strings.Join(names[cause], ", ")+": "+cause)
 	}
 	return decisions
-}
-
-// isDamaged reports whether a notebook or an archive cannot be read, so that it may be a resubmission.
-func isDamaged(s verdict.Submission) bool {
-	_, err := s.Read()
-	return err != nil && workName.MatchString(s.Path)
-}
-
-// checksScores returns the most that the checks gave for each unknown grade, by student and exercise.
-func checksScores(reports []verdict.Report) map[[2]string]int {
-	scores := map[[2]string]int{}
-	for _, r := range reports {
-		if key := [2]string{r.Student, r.Exercise}; r.Unknown != "" && r.Lack == 0 && len(r.Checks) > 0 && !r.Broken {
-			scores[key] = max(scores[key], r.Score)
-		}
-	}
-	return scores
 }

@@ -13,6 +13,7 @@ import (
 
 var (
 	conflicted = regexp.MustCompile(`(?i)conflict|konflikt|conflit`)
+	tableName  = regexp.MustCompile(`(?i)\.(csv|tsv|xlsx?|ods)$`)
 	yamlName   = regexp.MustCompile(`(?i)\.ya?ml$`)
 )
 
@@ -20,7 +21,7 @@ var (
 // theirs. Services that synchronise folders leave such copies after two people have saved a file.
 // It takes the paths of the course file, the roster and the points by hand, which may be "".
 func (f Folder) Copies(paths ...string) (notices rules.Notices) {
-	paths = append(slices.DeleteFunc(paths, func(path string) bool { return path == "" }), f.Path(TimesFile), f.Path(PeopleFile), f.Path(UploadsFile))
+	paths = append(slices.DeleteFunc(paths, func(path string) bool { return path == "" }), f.Path(TimesFile), f.Path(PeopleFile), f.Path(UploadsFile), f.Path(ReceivedFile))
 	read := convert.All(paths, Absolute)
 	for _, path := range paths {
 		stem, kind := strings.TrimSuffix(filepath.Base(path), filepath.Ext(path)), tableName

@@ -53,8 +53,10 @@ func (f Folder) Create(s Start) error {
 	if err != nil {
 		return err
 	}
-	if err := os.MkdirAll(f.Path(In), 0o755); err != nil {
-		return err
+	for _, number := range strings.Fields(strings.Join(weeks, " ")) {
+		if err := os.MkdirAll(f.Path(In, number), 0o755); err != nil {
+			return err
+		}
 	}
 	if err := write(f.Path("course.yaml"), course); err != nil {
 		return err
@@ -67,6 +69,7 @@ func (s Start) courseFile(title string, weeks []string, first time.Time) ([]byte
 	type row struct {
 		Number, Title    string
 		Deadline, Closes time.Time
+		IsCollected      bool // only in the sample
 	}
 	var rows []row
 	for i, week := range weeks {
@@ -76,7 +79,7 @@ func (s Start) courseFile(title string, weeks []string, first time.Time) ([]byte
 				return nil, err
 			}
 			due := first.AddDate(0, 0, 7*(i+1))
-			rows = append(rows, row{number, e.Title, due, due.AddDate(0, 0, 5)})
+			rows = append(rows, row{number, e.Title, due, due.AddDate(0, 0, 5), due.AddDate(0, 0, 6).Compare(s.Now) <= 0})
 		}
 	}
 	var out bytes.Buffer

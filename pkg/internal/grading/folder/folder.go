@@ -19,12 +19,17 @@ type Folder string
 
 // These are the names in the folder.
 const (
-	In          = "in"
-	Out         = "out"
-	Sample      = "sample"
-	TimesFile   = "times.csv"
-	PeopleFile  = "people.csv"
-	UploadsFile = "uploads.csv"
+	In           = "in"
+	Out          = "out"
+	Sample       = "sample"
+	TimesFile    = "times.csv"
+	PeopleFile   = "people.csv"
+	UploadsFile  = "uploads.csv"
+	ReceivedFile = "received.csv"
+	// MovesFile is the script with proposed moves.
+	MovesFile = "move.sh"
+	// Verdicts is the folder of stored verdicts.
+	Verdicts = ".verdicts"
 	// GradesFile is in Out.
 	GradesFile = "grades.csv"
 )

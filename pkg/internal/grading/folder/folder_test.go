@@ -51,22 +51,6 @@ func TestCreateRefusesAFolderInUse(t *testing.T) {
 	}
 }
 
-func TestInboxSortsByContent(t *testing.T) {
-	const sheet = "Identifier,Full name,Grade,Maximum Grade\nParticipant 1,Ann Ax,,100\n"
-	box, err := folderWith(t, map[string]string{
-		"in/no ending":   sheet,
-		"in/week2/a.csv": sheet,
-		"in/week2/Ann Ax_1_assignsubmission_file/forged.csv": sheet,
-		"in/Ann Ax/forged.csv":                               sheet,
-		"in/Ann Ax/03a.ipynb":                                "{}",
-		"in/b.csv":                                           "Student,ID,Lab 03a (7)\n  Points\u00a0Possible,,20\n\"Ax, Ann\",1,\n",
-		"in/c.csv":                                           "Name,Shoe size\nAnn Ax,38\n",
-	}).Inbox()
-	if err != nil || len(box.Worksheets) != 2 || len(box.Exports) != 1 || len(box.Unused) != 3 || !box.HasWork {
-		t.Errorf("%+v, %v", box, err)
-	}
-}
-
 func TestTimesKeepWhatTheInstructorWrote(t *testing.T) {
 	const header = "Student;why;Exercise;Time;Content\r\n"
 	known := []*exercise.Exercise{quiz.Practice}

@@ -7,41 +7,42 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/grading/report"
 	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
 	"github.com/faultline-go/faultline/pkg/internal/grading/table"
-	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 )
 
 // Grades returns a plain table with a row for each student. It takes only the names from
 // the roster, so that no number in the roster can appear as a grade.
-func Grades(c verdict.Class, reports []verdict.Report) ([]byte, error) {
+func Grades(list *roster.List, exercises []*exercise.Exercise, reports []report.Report) ([]byte, error) {
 	var names, out bytes.Buffer
-	if c.List != nil {
+	if list != nil {
 		rows := [][]string{{"id", "name", "email"}}
-		for _, s := range c.List.Students {
+		for _, s := range list.Students {
 			rows = append(rows, []string{roster.Plain(s.ID), roster.Plain(s.String()), roster.Plain(s.Email)})
 		}
 		names.WriteString(utf8Mark)
 		if err := csv.NewWriter(&names).WriteAll(rows); err != nil {
 			return nil, err
 		}
-		list, err := roster.ReadList(names.Bytes())
-		if err != nil || len(list.Students) != len(c.List.Students) {
+		plain, err := roster.ReadList(names.Bytes())
+		if err != nil || len(plain.Students) != len(list.Students) {
 			return nil, fmt.Errorf("the roster's names cannot be written as a table (%v): give each student an ID", err)
 		}
-		list.Students = c.List.Students
-		c.List = list
+		plain.Students = list.Students
+		list = plain
 	}
-	err := c.WriteTable(&out, reports)
-	if err != nil || !slices.ContainsFunc(reports, func(r verdict.Report) bool { return r.Excused }) {
+	err := report.WriteTable(&out, list, exercises, reports)
+	if err != nil || !slices.ContainsFunc(reports, func(r report.Report) bool { return r.Excused }) {
 		return out.Bytes(), err
 	}
 	return withMaximum(out.Bytes(), reports)
 }
 
 // withMaximum adds a column with the points that each student could have earned.
-func withMaximum(grades []byte, reports []verdict.Report) ([]byte, error) {
+func withMaximum(grades []byte, reports []report.Report) ([]byte, error) {
 	worth := map[string]int{}
 	for _, r := range reports {
 		worth[r.Exercise] = r.MaxScore

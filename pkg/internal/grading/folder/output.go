@@ -11,8 +11,8 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/faultline-go/faultline/pkg/internal/grading/report"
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
-	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 )
 
 // lastRunFile lies beside Out, because decisions depend on it and Out may be deleted. It
@@ -51,6 +51,17 @@ func (last LastRun) ByHand() []string {
 	return grades
 }
 
+// Counted returns the student whose grade came from each file, by the file's path in the folder.
+func (last LastRun) Counted() map[string]string {
+	students := map[string]string{}
+	for _, old := range last.Grades {
+		if old.File != "" {
+			students[old.File] = old.Student
+		}
+	}
+	return students
+}
+
 // LastRun returns the zero value if there was no run.
 func (f Folder) LastRun() (last LastRun) {
 	data, err := os.ReadFile(f.Path(lastRunFile))
@@ -65,7 +76,7 @@ func (f Folder) LastRun() (last LastRun) {
 
 // Publish writes files into Out, and removes those of the last run that are not among them.
 // The other arguments become the next [LastRun].
-func (f Folder) Publish(files map[string][]byte, reports []verdict.Report, earnings []Earning, lost []string) error {
+func (f Folder) Publish(files map[string][]byte, reports []report.Report, earnings []Earning, lost []string) error {
 	for _, name := range f.LastRun().Files {
 		if _, current := files[name]; !current && filepath.IsLocal(name) {
 			if err := os.Remove(f.Path(Out, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {

@@ -67,6 +67,9 @@ func (f Folder) writeSample(s Start) error {
 		status, handedIn := "No submission", "-"
 		if student.answered > 0 {
 			status = "Submitted for grading"
+			if student.daysLate > 0 {
+				status += " - 1 day 18 hours late"
+			}
 			handedIn = s.Now.AddDate(0, 0, 7-age+student.daysLate).Format(time.DateOnly) + " 18:00"
 			data, err := answeredQuiz(student.answered)
 			if err != nil {
@@ -92,11 +95,11 @@ func (f Folder) writeSample(s Start) error {
 	// This server returns the request itself, which earns no points but shows a failing run.
 	wrong := bytes.Replace(s.WarmUp, []byte(`\tpanic(\"not implemented\")`), []byte(`\tenv.Send(from, message)`), 1)
 	for name, data := range map[string][]byte{
-		"course.yaml":                     course,
-		"roster.csv":                      []byte(roster),
-		"in/week1-download.zip":           download.Bytes(),
-		"in/week1-worksheet.csv":          []byte(sheet),
-		"in/Ben Sample/00c-warm-up.ipynb": wrong,
+		"course.yaml":                         course,
+		"roster.csv":                          []byte(roster),
+		"in/00a/download.zip":                 download.Bytes(),
+		"in/00a/worksheet.csv":                []byte(sheet),
+		"in/00c/Ben Sample/00c-warm-up.ipynb": wrong,
 	} {
 		if err := write(f.Path(name), data); err != nil {
 			return err

@@ -16,7 +16,6 @@ var timeColumns = []string{"student", "exercise", "time", "content", "file"}
 
 // Times is the table that says when files were handed in. Its times are in [time.Local].
 type Times struct {
-	// List is never nil, which tells the gradebook that times can be entered.
 	List []gradebook.Time
 
 	file *record
@@ -25,7 +24,6 @@ type Times struct {
 
 // Times reads the table. The error names the line of a mistake.
 func (f Folder) Times(exercises []*exercise.Exercise) (t Times, err error) {
-	t.List = []gradebook.Time{}
 	if t.file, err = readRecord(f.Path(TimesFile), timeColumns, 4); err != nil {
 		return t, err
 	}

@@ -2,194 +2,194 @@ package gradebook
 
 import (
 	"cmp"
-	"fmt"
 	"path"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
+	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
-	"github.com/faultline-go/faultline/pkg/internal/text/wording"
 )
 
-// The values of verdict.Report.Clock.
+// These are the values of [Attempt.Clock] that are not the name of a platform.
 const (
-	byFile   = "file"
 	byGit    = "git"
 	byList   = "class list"
 	byRecord = "record of times"
-	moodle   = "Moodle"
-	canvas   = "Canvas"
 )
 
-// read turns a verdict into an attempt without a time.
-func (b *Book) read(r verdict.Report, otherAssignment bool) work {
-	empty := r.From.Empty
-	w := work{Attempt: rules.Attempt{Name: r.Submission, Exercise: r.Exercise, Empty: empty, OtherAssignment: otherAssignment, Score: float64(r.Score)}}
-	if r.Exercise == "" && len(b.kept) == 1 {
-		if r.Exercise, r.MaxScore = b.kept[0], b.most(b.kept[0]); empty || r.From.Problem != "" {
-			w.Exercise = r.Exercise
-		}
+// Attempt is a submission with its verdict, its owner and the evidence about its time.
+type Attempt struct {
+	rules.Attempt
+	// Submission is zero if only a worksheet or a record tells of the attempt.
+	Submission collect.Submission
+	Verdict    verdict.Verdict
+	// HandedIn is the time of submission, if it is known. Clock names its source.
+	HandedIn time.Time
+	Clock    string
+	// IsShared reports that all members of a group see its folder in Moodle.
+	IsShared bool
+
+	assignment *assignment
+	rows       []row
+	owner      string        // the student or team in whose folder it was found
+	author     *quiz.Student // for whom a graded quiz was written
+	isUnmasked bool          // that student is its anonymous owner
+	answer     string        // the written one
+
+	recorded  bool      // its time comes from Options.Times
+	described time.Time // the time that a worksheet gives it beyond doubt
+	changed   time.Time // a worksheet's time that is after the recorded one, and that no file has
+
+	doubts rules.Notices // the decisions that points by hand settle
+}
+
+func (w *Attempt) doubt(format string, args ...any) { w.doubts.Decide(format, args...) }
+
+// IsInOwnFolder reports whether the attempt counts for the student or team in whose folder it was found.
+func (w Attempt) IsInOwnFolder() bool { return w.owner == cmp.Or(w.Student, w.Team) || w.isUnmasked }
+
+func (w Attempt) isQuiz() bool       { return w.Exercise == quiz.Graded.Name }
+func (w Attempt) isFromMoodle() bool { return w.Submission.Origin.Platform == collect.Moodle }
+
+// read returns the attempt for a submission, without its time.
+func (b *Book) read(s collect.Submission, v verdict.Verdict) Attempt {
+	w := Attempt{Submission: s, Verdict: v, assignment: b.assignment(s.Assignment)}
+	w.Attempt = rules.Attempt{Name: s.Name, Exercise: s.Exercise, Score: float64(v.Score)}
+	if v.Quiz != nil {
+		w.author = v.Quiz.Student
 	}
-	w.report, w.Resit = r, r.Quiz != nil && r.Quiz.Student != nil && r.Quiz.Student.Resit
-	if w.isQuiz() && r.Quiz == nil { // only its name can tell whether an unreadable file is a resit
-		w.Resit = strings.Contains(path.Base(r.Submission), quiz.Graded.Name+"-resit")
+	if w.author != nil {
+		w.Resit = w.author.Resit
+	} else if w.isQuiz() { // only its path can tell whether an unreadable file is a resit
+		w.Resit = w.assignment.IsResit || strings.Contains(path.Base(s.Name), quiz.Graded.Name+"-resit")
 	}
-	switch reason := strings.TrimRight(strings.TrimLeft(strings.TrimPrefix(r.Error, r.Submission), ": "), "."); {
-	case r.Broken && r.Own.Problem != nil:
+	switch reason := strings.TrimRight(strings.TrimLeft(strings.TrimPrefix(v.Error, s.Name), ": "), "."); {
+	case s.Kind == collect.Ownerless:
+		w.Stranger = true
+		return w
+	case s.Kind == collect.Empty, v.Untouched && s.Assignment == "": // a repository has every notebook from the start
+		w.Empty = true
+	case s.Kind == collect.Elsewhere:
+		w.Clue, w.Elsewhere = true, true
+		w.Problem = s.Name + " may be this work, but does not count there; copy it into the student's folder in this assignment, or give points by hand"
+	case s.Kind == collect.OtherFiles:
+		w.Clue, w.Problem = true, s.Name+": "+reason+"; ask the student for the notebook, or give points by hand"
+	case v.Broken && v.Own.Problem != nil:
 		w.Problem = "your notebook for this exercise cannot be used; correct it, and grade again"
 		w.Lack = rules.NoChecks
-	case r.Broken:
+	case v.Broken:
 		w.Problem = reason + "; grade again"
-	case r.Unknown != "":
-		w.Unfit = r.Unknown
-	case !r.Judged():
+	case v.Unknown != "":
+		w.Unfit = v.Unknown
+	case !v.Judged():
 		w.Problem = reason + "; ask the student for the notebook and then remove this file, or give points by hand"
-	case r.Stopped:
-		w.doubt("%s: a limit of time or memory ended a check; if the machine was busy, grade again", r.Submission)
-	}
-	if r.Quiz != nil {
-		w.author = r.Quiz.Student
+	case v.Stopped:
+		w.doubt("%s: a limit of time or memory ended a check; if the machine was busy, grade again, and otherwise confirm the points by hand", s.Name)
 	}
 	b.readAnswer(&w)
-	w.rows = b.readWorksheet(&w)
-	b.readOwner(&w, w.rows)
-	w.owner = cmp.Or(w.Student, w.Team)
+	b.readOwner(&w)
+	for _, r := range w.rows {
+		if r.Draft && s.Kind == collect.Work {
+			b.note("the work of %s is graded, although Moodle lists it as a draft that was not submitted", r.Student)
+		}
+	}
 	return w
 }
 
 // readOwner sets the student or the team.
-func (b *Book) readOwner(w *work, entries []roster.Entry) {
-	s, exercise := w.report.From, w.report.Exercise
-	folder := s.Origin.Student
-	if s.Origin.System != "" {
-		folder = platformNumber.ReplaceAllString(folder, "")
-	}
-	isFolder := func(t team) bool {
-		return sameName(t.Name.Text, folder) && (t.Exercises.Covers(exercise) || exercise == "")
-	}
-	switch i := slices.IndexFunc(b.teams, isFolder); {
-	case len(entries) > 0 && entries[0].Group != "":
-		w.Team, w.group = entries[0].Group, true
-	case i >= 0:
-		w.Team, w.group = b.teams[i].Name.Text, s.Origin.System == moodle
-	case exercise == "" && s.Origin.System == moodle && b.isGroup(w.report):
-		w.Team, w.group = b.groupOf(w.report), true
+func (b *Book) readOwner(w *Attempt) {
+	o := w.Submission.Origin
+	w.rows = w.assignment.rowsOf(o)
+	name := o.Name
+	switch t := b.teamCalled(name); {
+	case len(w.rows) > 0 && w.rows[0].Group != "":
+		w.Team, w.IsShared = w.rows[0].Group, true
+	case t != nil && (t.Exercises.Covers(w.Exercise) || w.Exercise == ""):
+		w.Team, w.IsShared = t.Name.Text, w.isFromMoodle()
 	default:
-		who := person{Student: s.Who, listed: s.Who.ID != ""}
-		who.ID = cmp.Or(who.ID, s.Student)
-		if p, found := b.ownerInTables(*w); found && (p.listed || !who.listed) {
-			who = p
-		}
-		who.Student = b.canonical(who.Student)
+		who := b.personOf(w)
 		b.people.add(who)
-		w.Student, w.Stranger = who.ID, b.isStranger(who, folder) && !w.report.Untouched
+		w.Student, w.Stranger = who.ID, b.Roster != nil && !who.listed && !w.Verdict.Untouched
 	}
-	b.folders[[2]string{s.Origin.Student, exercise}] = cmp.Or(w.Student, w.Team)
+	w.owner = cmp.Or(w.Student, w.Team)
+	b.folders[[2]string{o.Owner(), w.Exercise}] = w.owner
 }
 
-// ownerInTables returns the person to whom the platform's tables give some work. A table identifies
-// a folder with all its files, including those that are not for the table's assignment.
-func (b *Book) ownerInTables(w work) (_ person, found bool) {
-	switch origin := w.report.From.Origin; {
-	case len(w.rows) > 0:
-		return b.participant(w.rows[0], w.sheet), true
-	case origin.System == moodle:
-		if sheet, rows := b.sheetWith(origin.Student); sheet != nil {
-			return b.participant(rows[0], sheet), true
-		}
-	case origin.System == canvas:
-		name := platformNumber.ReplaceAllString(origin.Student, "")
-		for _, export := range b.Exports {
-			row, _ := export.List.Find(origin.Student)
-			named, _ := export.List.Named(name)
-			isOwn := named == row || sameName(name, row.Last+row.First) // a group's file has a member's number
-			if who, listed := b.Class.List.Same(row, export.List); row.ID != "" && isOwn && listed {
-				return person{Student: who, listed: true}, true
-			}
+// personOf returns the owner of a submission that is no team's. A platform's tables identify its
+// files by their numbers. Without them, a name counts unless it has several numbers.
+func (b *Book) personOf(w *Attempt) person {
+	o := w.Submission.Origin
+	if len(w.rows) > 0 {
+		return b.participant(w.rows[0])
+	}
+	who, found, isCertain := b.Roster.Find(o.Owner())
+	if o.Platform == collect.Moodle {
+		who, found = b.Roster.Named(o.Name)
+		isCertain = false
+	}
+	for _, export := range b.Exports {
+		if s, _, hasNumber := export.List.Find(o.Owner()); o.Platform == collect.Canvas && hasNumber && s.ID != "" && !isCertain {
+			who, found = b.Roster.Same(s, export.List)
+			isCertain = true
 		}
 	}
-	return person{}, false
+	if !found || !isCertain && len(w.assignment.numbers[o.Name]) > 1 {
+		return person{Student: b.canonical(roster.Student{ID: sandbox.Shown(o.Owner())})}
+	}
+	if o.Platform == collect.Canvas && !b.isCalledBy(who, o.Name) && !b.isInTeam(who.ID) {
+		w.doubt("%q belongs to %s by its number, but has another name: if that is a group, list its members under teams in the course file, and otherwise add it to renamed", o.Owner(), who)
+	}
+	return person{Student: who, listed: true}
 }
 
-// isStranger reports whether a folder may be that of a listed student under another name.
-// It is not if the roster shows that it belongs to another part of the class.
-func (b *Book) isStranger(who person, folder string) bool {
-	if who.listed || b.Class.List == nil {
+// isCalledBy reports whether a name in Canvas's download is that of a student.
+func (b *Book) isCalledBy(who roster.Student, name string) bool {
+	named, _ := b.Roster.Named(name)
+	return named.ID == who.ID || roster.MayBeCalled(who, name) || slices.ContainsFunc(b.renamed, func(r rename) bool {
+		return r.who.who.ID == who.ID && sameName(r.former, name)
+	})
+}
+
+// noteNumbers records which numbers each name has in an assignment, so that namesakes are noticed.
+func (b *Book) noteNumbers(submissions []collect.Submission) {
+	for _, s := range submissions {
+		a, o := b.assignment(s.Assignment), s.Origin
+		if a.numbers == nil {
+			a.numbers = map[string]map[string]bool{}
+		}
+		if a.numbers[o.Name] == nil {
+			a.numbers[o.Name] = map[string]bool{}
+		}
+		if o.Number != "" {
+			a.numbers[o.Name][o.Number] = true
+		}
+	}
+}
+
+// People returns the test for the names of students and teams, or nil if there is no roster.
+func (b *Book) People() collect.People {
+	if b.Roster == nil {
+		return nil
+	}
+	return func(o collect.Origin) bool {
+		_, found, _ := b.Roster.Find(o.Owner())
+		return found || b.teamCalled(o.Name) != nil || o.Platform == collect.Canvas && slices.ContainsFunc(b.Exports, func(t collect.Table) bool {
+			_, found, _ := t.List.Find(o.Owner())
+			return found
+		})
+	}
+}
+
+// IsTestStudent reports whether a file is from the student with which Canvas shows a course to its teacher.
+func (b *Book) IsTestStudent(o collect.Origin) bool {
+	if o.Platform != collect.Canvas {
 		return false
 	}
-	s, enrolled := b.Roster.Named(folder)
-	_, here := b.Class.List.Same(s, b.Roster)
-	return !enrolled || here
+	isListed := func(t collect.Table) bool { return t.List != nil && t.List.IsTestStudent(o.Number) }
+	return o.Name == "studenttest" || isListed(collect.Table{List: b.Enrolled}) || slices.ContainsFunc(b.Exports, isListed)
 }
-
-// when returns the evidence about the time, and records it in the report.
-func (b *Book) when(w *work, entries []roster.Entry) rules.When {
-	r := &w.report
-	var last time.Time
-	for _, e := range entries {
-		if e.Unreadable != "" && b.dated(r.Exercise) {
-			r.HandedIn = time.Time{}
-			return rules.When{Doubt: fmt.Sprintf("the date %q in the worksheet cannot be read (download it in English or German, and do not save it with a spreadsheet)", e.Unreadable)}
-		}
-		if e.Student.HandedIn.After(last) {
-			last = e.Student.HandedIn
-		}
-	}
-	switch {
-	case !last.IsZero() && r.From.Revision == "":
-		r.HandedIn, r.Clock = last, byList
-	case r.Clock == byGit && !r.HandedIn.IsZero():
-		return b.committed(*r)
-	case r.Clock == byFile && !b.Class.Late.FileTimes && b.dated(r.Exercise):
-		r.HandedIn, r.Clock = time.Time{}, ""
-		return rules.When{Doubt: "only the time of the file is known, and copying changes it (" + b.howToDate("file_times: true under late in the course file makes it count") + ")"}
-	case r.Clock == byFile:
-		return rules.When{Evidence: rules.Exact, At: r.HandedIn, Source: "the time of the file"}
-	case r.Clock == canvas && r.From.Origin.Late:
-		return rules.When{Evidence: rules.MarkedLate, Source: canvas, Doubt: "look up its time there, and " + b.howToDate("give points by hand")}
-	case r.Clock == canvas:
-		return rules.When{Evidence: rules.MarkedPunctual, Source: canvas}
-	case r.Clock == moodle && w.Resit && w.OtherAssignment:
-		return rules.When{Doubt: "the worksheet has no time for a resit in another assignment (check in Moodle that it arrived by its date)"}
-	case r.Clock == moodle && b.Times != nil:
-		return rules.When{Doubt: "Moodle has the time only in the assignment's grading worksheet (add it to the downloads)"}
-	case r.Clock == moodle:
-		return rules.When{Doubt: "Moodle has the time only in the assignment's grading worksheet (name it in the course file, or use grade --roster)"}
-	case r.HandedIn.IsZero() && b.Times != nil:
-		return rules.When{Doubt: "nothing shows the time of submission (enter it in times.csv)"}
-	case r.HandedIn.IsZero():
-		return rules.When{Doubt: "nothing shows the time of submission"}
-	}
-	source := r.Clock
-	if source == byList {
-		source = "the " + byList
-	}
-	return rules.When{Evidence: rules.Exact, At: r.HandedIn, Source: "according to " + source}
-}
-
-// warnOfUnknownTimes names the students whose work counts as punctual without any evidence.
-func (b *Book) warnOfUnknownTimes(open []work) {
-	var doubts []string
-	names := map[string][]string{}
-	for _, w := range open {
-		canEarn := w.Problem == "" && !w.Empty && !w.report.Untouched && (!w.OtherAssignment || w.Resit)
-		if doubt := w.When.Doubt; w.When.Evidence == rules.NoEvidence && b.dated(w.Exercise) && canEarn && !b.isIrrelevant(w.Student) {
-			if names[doubt] == nil {
-				doubts = append(doubts, doubt)
-			}
-			if who := b.nameOf(w); !slices.Contains(names[doubt], who) {
-				names[doubt] = append(names[doubt], who)
-			}
-		}
-	}
-	for _, doubt := range doubts {
-		b.warn("no late days are counted for %s, because %s: %s", wording.Count(len(names[doubt]), "student"), doubt, strings.Join(names[doubt], ", "))
-	}
-}
-
-// isQuiz reports whether work is for the graded quiz.
-func (w work) isQuiz() bool { return w.report.Exercise == quiz.Graded.Name }

@@ -1,15 +1,17 @@
-package gradebook
+package gradebook_test
 
 import (
+	"archive/zip"
+	"bytes"
+	"io/fs"
 	"os"
 	"path/filepath"
-	"slices"
+	"regexp"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
-	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
+	"github.com/faultline-go/faultline/pkg/internal/text/dates"
 )
 
 const afterClosing = "Monday, 9 November 2026, 10:00 AM"
@@ -43,32 +45,29 @@ func TestAWorksheetDatesOneOfTwoDownloads(test *testing.T) {
 	t.download("week1 (1)", 100, 100, 100)
 	t.expect("04b", "|100|100", "nothing shows which version a worksheet describes")
 	t.write("week1.csv", timesOf(afterClosing, onTime, onTime))
-	t.expect("04b", "|100|100", "grade each download with its own worksheet")
+	t.expect("04b", "|100|100", "enter its time in times.csv")
 }
 
 func TestARecordKeepsTheTimeOfAReplacedFile(test *testing.T) {
 	t := moodleTerm(test)
-	t.times = []Time{}
 	t.expect("04b", "70|100|100")
-	t.times = t.book.Record()
 	t.download("week1 (1)", 100, 100, 100)
 	t.expect("04b", "|100|100", "the worksheet describes another version")
-	t.times = t.book.Record()
 	t.write("week1.csv", timesOf(afterClosing, onTime, onTime))
 	t.expect("04b", "70|100|100")
-	if t.times = t.book.Record(); len(t.times) != 4 || t.times[3].At.Day() != 9 {
-		t.Errorf("the record is %v", t.times)
+	if lines := t.rows("times.csv"); len(lines) != 5 || !strings.HasPrefix(lines[4][2], "2026-11-09") {
+		t.Errorf("the record is %v", lines)
 	}
-	t.remove("in/week1")
-	t.expect("04b", "0|100|100", "times.csv lists a file that Student A handed in for 04b on 2026-11-02")
+	t.remove("in/04b/week1")
+	t.expect("04b", "|100|100", "was there in an earlier run, but is gone")
+	t.write("received.csv", regexp.MustCompile(`.*week1/Student A.*\n`).ReplaceAllString(t.read("received.csv"), ""))
+	t.expect("04b", "0|100|100")
 }
 
 func TestADownloadAndAWorksheetOfDifferentDays(test *testing.T) {
 	t := moodleTerm(test)
-	t.times = []Time{}
 	t.write("week1.csv", timesOf(onTime, onTime, "-"))
 	t.expect("04b", "70|100|", "it seems older than the download")
-	t.times = t.book.Record()
 	t.write("week1.csv", timesOf("Tuesday, 3 November 2026, 9:15 PM", late, late))
 	t.expect("04b", "|100|70", "it lists a later submission on 2026-11-03 21:15")
 	t.download("again", 70, 100, 100)
@@ -79,26 +78,13 @@ func TestAMailedFileKeepsItsOwnTime(test *testing.T) {
 	t := moodleTerm(test)
 	t.download("week1", untouched, 100, 90)
 	t.write("week1.csv", timesOf(onTime, onTime, afterClosing))
-	for student, day := range map[string]int{"A": 20, "C": 2} {
-		t.put(student+"/04b", 100)
-		t.must(os.Chtimes(filepath.Join(t.dir, "in", student, "04b.ipynb"), time.Time{}, noon(day)))
-	}
-	t.expect("04b", "|100|", "it did not come through Moodle", "file_times: true")
-	t.times = []Time{}
-	t.expect("04b", "|100|", "enter its time in times.csv")
-	t.times = t.book.Record()
-	t.times[slices.IndexFunc(t.times, func(line Time) bool { return line.Student == "C" && line.At.IsZero() })].At = noon(4)
+	t.put("A/04b", 100)
+	t.put("C/04b", 100)
+	t.expect("04b", "|100|", "Student A, Student C: 04b is unknown: nothing shows when")
+	t.enter("04b/C/", noon(4))
 	t.expect("04b", "|100|90")
-	t.times, t.course = nil, strings.Replace(t.course, "10}", "10, file_times: true}", 1)
-	t.expect("04b", "0|100|100")
-}
-
-func TestARenamedFolderKeepsTheWorksheetsTime(test *testing.T) {
-	t := moodleTerm(test)
-	t.write("week1.csv", timesOf(onTime, onTime, late))
-	t.remove("in/week1/Student C_3_assignsubmission_file")
-	t.put("week1/C/04b", 100)
-	t.expect("04b", "70|100|70")
+	t.enter("04b/A/", noon(20))
+	t.expect("04b", "0|100|90")
 }
 
 func TestEveryExerciseThatIsDueHasAColumn(test *testing.T) {
@@ -106,19 +92,17 @@ func TestEveryExerciseThatIsDueHasAColumn(test *testing.T) {
 	course := t.course
 	t.course = course + "  04c: {closes: 2026-11-22, worksheet: week2.csv}\n"
 	t.write("week2.csv", worksheet([5]string{"21", "A", submitted, late}, [5]string{"22", "B", submitted, late}, [5]string{"23", "C", "No submission", "-"}))
-	t.expect("04c", "||0", "04c is due, but no file of it was found", "download the submissions again")
+	t.expect("04c", "||0", "download the submissions again")
 
 	t.course = course + "  00b: {closes: 2026-11-24}\n"
-	t.expect("Final", "||", "no file of this exercise was found for anybody")
+	t.isUncollected = true
+	t.expect("Final", "||", "00b has closed, and no work was found")
 	t.marks = []rules.Mark{{Name: "A", Exercise: firstQuiz, Points: 40}, {Name: "B", Exercise: firstQuiz}}
 	t.expect("Final", "110|100|")
 	t.now = noon(20)
 	t.expect("00b", "40|0|")
 	t.marks = nil
 	t.expect("00b", "")
-
-	t.now, t.list = noon(30), "id,name,email,00b-graded-quiz\nA,Student A,A@example.org,5\n"
-	t.expect("Final", "75")
 }
 
 func TestLinesWithoutAnEffectAreReported(test *testing.T) {
@@ -139,22 +123,8 @@ func TestLinesWithoutAnEffectAreReported(test *testing.T) {
 	t.course = "roster: roster.csv\nlate: {percent_per_day: 5}\nexercises: {04b: {worksheet: week1.csv}, 00b: {}}\nteams: {red: [A, B]}\nrenamed: {C: Z}\n"
 	t.write("week1.csv", worksheet([5]string{"1", "A", submitted, onTime, "One"}, [5]string{"2", "B", submitted, onTime, "Two"}, [5]string{"3", "C", submitted, onTime}))
 	t.answer("C/"+firstQuiz, "C", 50)
+	t.forget()
 	t.expect("04b", "70|100|100", "percent_per_day has no effect", "line 4: the team red is overruled in 04b", "line 5: the rename has no effect")
-}
-
-func TestCanvasCannotBeTooLateBeforeTheClosing(test *testing.T) {
-	t := moodleTerm(test)
-	t.remove("in")
-	t.course, t.list = strings.Replace(t.course, ", worksheet: week1.csv", "", 1), "Student,ID\nPoints Possible,\nAnn Ax,1\nBen Bo,2\n"
-	t.put("axann_1_901_04b", 70)
-	t.put("boben_LATE_2_902_04b", 100)
-	t.now = noon(6)
-	t.expect("04b", "100|70|90")
-	t.now = noon(9)
-	t.expect("04b", "100|70|")
-	t.times = t.book.Record()
-	t.times[0].At = noon(5)
-	t.expect("04b", "100|70|80")
 }
 
 func TestAResitSettlesACopiedQuiz(test *testing.T) {
@@ -168,169 +138,241 @@ func TestAResitSettlesACopiedQuiz(test *testing.T) {
 	t.expect("00b", "100||0", "find out why, and give points by hand\n")
 }
 
-func TestPagesAndTablesAreNobodysWork(test *testing.T) {
-	t := moodleTerm(test)
-	t.remove("in/week1/Student C_3_assignsubmission_file")
-	t.write("week1.csv", timesOf(onTime, onTime, "-"))
-	for _, name := range []string{"pages/class.html", "pages/students/A.html", "pages/by-hand.csv", "tables/week1.csv"} {
-		t.write("in/"+name, "text")
-	}
-	t.expect("04b", "70|100|0")
-}
-
-func TestWorksheetsAreFoundByTheirParticipants(test *testing.T) {
-	t := moodleTerm(test)
-	t.course = "roster: roster.csv\n" + strings.Replace(deadlines, "04c: {deadline: 2026-11-03", "04c: {deadline: 2026-11-10", 1)
-	t.write("sheets/x.csv", timesOf(onTime, late, onTime))
-	t.write("sheets/y.csv", worksheet([5]string{"21", "A", submitted, late}))
-	t.expect("04b", "70|70|100", "y.csv is the worksheet of no exercise")
-	t.put("week2/"+inMoodle("Student A_21", "04c"), 50)
-	t.expect("04c", "50||")
-	found := t.book.Assignments()
-	if len(found) != 2 || filepath.Base(found[1].Path) != "y.csv" || !slices.Equal(found[1].Exercises, []string{exercises[1].Name}) {
-		t.Errorf("the assignments are %v", found)
-	}
-}
-
-func TestAGroupsFolderFitsEveryAssignment(test *testing.T) {
-	t := moodleTerm(test)
-	t.remove("in")
-	t.course = "roster: roster.csv\n" + deadlines
-	t.write("sheets/week1.csv", worksheet([5]string{"1", "A", submitted, onTime, "Pair"}, [5]string{"2", "B", submitted, onTime, "Pair"}))
-	t.put("week1/"+inMoodle("Pair_7", "04b"), 80)
-	t.put("week2/"+inMoodle("Pair_7", "04c"), 90)
-	t.expect("04c", "||", "groups' folders do not show their assignment")
-	t.write("sheets/week2.csv", worksheet([5]string{"11", "A", submitted, late, "Pair"}, [5]string{"12", "B", submitted, late, "Pair"}))
-	t.course = strings.NewReplacer("04b: {", "04b: {worksheet: sheets/week1.csv, ", "04c: {", "04c: {worksheet: sheets/week2.csv, ").Replace(t.course)
-	t.expect("Final", "140|140|")
-}
-
-func TestADownloadWithoutItsWorksheetIsNotPunctual(test *testing.T) {
-	t := moodleTerm(test)
-	t.course = strings.Replace(t.course, ", worksheet: week1.csv", "", 1)
-	t.expect("04b", "70|100|100", "no late days are counted for 3 students")
-	t.times = []Time{}
-	t.expect("04b", "||", NoWorksheet)
-	t.times = t.book.Record()
-	t.now = noon(2)
-	t.expect("04b", "70|100|100")
-	t.now, t.times[1].At = noon(30), noon(4)
-	t.expect("04b", "|90|")
-	t.write("sheets/week1.csv", timesOf(onTime, "Wednesday, 4 November 2026, 12:00 PM", afterClosing))
-	t.expect("04b", "70|90|0")
-}
-
 func TestAGroupWithoutASubmissionGetsANoteInsteadOfAFolder(test *testing.T) {
 	t := moodleTerm(test)
 	t.remove("in")
 	t.write("week1.csv", worksheet([5]string{"1", "A", submitted, onTime, "One"}, [5]string{"2", "B", "No submission", "-", "Two"}))
 	t.put("week1/"+inMoodle("One_7", "04b"), 80)
 	t.marks = []rules.Mark{{Name: "B", Exercise: exercises[0].Name, Points: 40}}
-	t.expect("04b", "80|40|0")
-	reports := t.book.ForFolders(t.marks)
-	all := t.book.AddFolders(reports, func(verdict.Report) bool { return false })
-	if said := t.book.Notices.String(); len(all) != len(reports) || !strings.Contains(said, "no page for Student B in 04b") {
-		t.Errorf("%d reports became %d, and the notes are:\n%s", len(reports), len(all), said)
-	}
-}
-
-func TestMailedWorkGetsAFolderInMoodlesZip(test *testing.T) {
-	t := moodleTerm(test)
-	t.remove("in/week1/Student B_2_assignsubmission_file")
-	t.remove("in/week1/Student C_3_assignsubmission_file")
-	t.write("week1.csv", timesOf(onTime, "-", "-"))
-	t.put("C/04b", 90)
-	t.expect("04b", "70|0|")
-	reports := t.book.ForFolders(nil)
-	added := t.book.AddFolders(reports, func(verdict.Report) bool { return false })[len(reports):]
-	if len(added) != 1 || added[0].Student != "C" || !strings.HasSuffix(added[0].From.Path, "/week1/Student C_3_assignsubmission_file/") {
-		t.Errorf("the added reports are %+v", added)
-	}
-}
-
-// Moodle's second assignment has A's first notebook again, with or without the right one.
-func TestACopyInAnotherAssignmentHasItsOwnTime(test *testing.T) {
-	for _, order := range []string{"together", "own first", "copy first"} {
-		for _, second := range []string{"before week1", "week2"} {
-			for _, want := range []string{"", "50"} {
-				test.Run(order+", "+second+", "+want, func(test *testing.T) {
-					t := moodleTerm(test)
-					t.course += "  04c: {deadline: 2026-11-10, worksheet: week2.csv}\n"
-					t.times = []Time{}
-					t.write("week2.csv", worksheet(
-						[5]string{"21", "A", submitted, afterClosing},
-						[5]string{"22", "B", submitted, afterClosing}))
-					record := func() string {
-						_, said, err := t.run()
-						t.must(err)
-						t.times = t.book.Record()
-						return said
-					}
-					if order == "own first" {
-						record()
-					}
-					t.put(second+"/"+inMoodle("Student A_21", "04b"), 70)
-					t.put(second+"/"+inMoodle("Student B_22", "04c"), 80)
-					if want != "" {
-						t.put(second+"/"+inMoodle("Student A_21", "04c"), 50)
-					}
-					if order == "copy first" {
-						t.remove("in/week1")
-						record()
-						t.download("week1", 70, 100, 100)
-					}
-					for range 3 {
-						t.expect("04b", "70|100|100")
-						t.expect("04c", want+"|80|")
-						if want == "" {
-							t.expect("04c", "|80|", "ask the student for 04c-vector-clock.ipynb")
-						}
-						if said := record(); strings.Contains(said, "times.csv") {
-							t.Errorf("the record is doubted:\n%s", said)
-						}
-					}
-					if want == "50" && len(t.times) != 6 {
-						t.Errorf("six files have the lines %v", t.times)
-					}
-				})
-			}
-		}
-	}
-}
-
-// A record may have one line for both copies, with the path and the time of either.
-func TestARecordWithOneLineForTwoCopies(test *testing.T) {
-	for _, dropped := range []string{"Student A_1", "Student A_21"} {
-		t := moodleTerm(test)
-		t.course += "  04c: {deadline: 2026-11-10, worksheet: week2.csv}\n"
-		t.times = []Time{}
-		t.write("week1.csv", timesOf(late, onTime, onTime))
-		t.write("week2.csv", worksheet([5]string{"21", "A", submitted, afterClosing}))
-		t.put("week2/"+inMoodle("Student A_21", "04b"), 70)
-		t.put("week2/"+inMoodle("Student A_21", "04c"), 50)
-		t.expect("04b", "40|100|100")
-		t.times = slices.DeleteFunc(t.book.Record(), func(line Time) bool {
-			return strings.Contains(line.File, inMoodle(dropped, "04b"))
-		})
-		t.expect("04b", "40|100|100")
-		t.expect("04c", "50||")
-	}
+	t.expect("04b", "80|40|", "no page for Student B in 04b", "Student C: 04b is unknown: no worksheet has a row")
 }
 
 func TestAnUnreadableFileCanBeRemovedOnceItsNotebookHasArrived(test *testing.T) {
 	t := moodleTerm(test)
-	t.times = []Time{}
-	damaged := "in/week1/" + inMoodle("Student C_3", "04b.ipynb")
+	damaged := "in/04b/week1/" + inMoodle("Student C_3", "04b.ipynb")
 	t.write(damaged, "{")
 	t.put("C/04b", 90)
 	t.expect("04b", "70|100|", "remove this file")
-	t.times = t.book.Record()
-	t.times[slices.IndexFunc(t.times, func(line Time) bool { return line.At.IsZero() })].At = noon(4)
+	t.enter("04b/C/", noon(4))
 	t.remove(damaged)
 	t.expect("04b", "70|100|80")
-	if said := t.book.Notices.String(); strings.Contains(said, "put it back") {
+	if said := strings.Join(t.summary.Decisions, " "); strings.Contains(said, "put it back") {
 		t.Errorf("the removed file is missed:\n%s", said)
 	}
-	t.remove("in/C")
-	t.expect("04b", "70|100|0", "Student C handed in for 04b on 2026-11-02")
+	t.remove("in/04b/C")
+	t.expect("04b", "70|100|", "put it back")
+}
+
+func TestADownloadWithoutItsWorksheetIsNotPunctual(test *testing.T) {
+	t := moodleTerm(test)
+	t.remove("week1.csv")
+	t.expect("04b", "||", "Student A, Student B, Student C: 04b is unknown: no grading worksheet")
+	t.now = noon(2)
+	t.expect("04b", "70|100|100")
+	t.now = noon(30)
+	t.enter("Student A", dates.Exact(onTime))
+	t.enter("Student B", dates.Exact(late)) // he may have an extension
+	t.expect("04b", "70||")
+	t.write("in/04b/week1.csv", timesOf(onTime, late, afterClosing))
+	t.expect("04b", "70|70|0")
+}
+
+func TestAGroupHasTheSameFolderInEveryAssignment(test *testing.T) {
+	t := moodleTerm(test)
+	t.remove("in")
+	t.course = deadlines
+	t.put("week1/"+inMoodle("Pair_7", "04b"), 80)
+	t.put("week2/"+inMoodle("Pair_7", "04c"), 90)
+	t.write("in/04b/a.csv", worksheet([5]string{"1", "A", submitted, onTime, "Pair"}, [5]string{"2", "B", submitted, onTime, "Pair"}))
+	t.write("in/04c/a.csv", worksheet([5]string{"11", "A", submitted, late, "Pair"}, [5]string{"12", "B", submitted, late, "Pair"}))
+	t.expect("Final", "140|140|")
+	t.expectUpload("moodle-04c", "11=60|12=60")
+}
+
+func TestMoodlesZipHasAPageForMailedWorkAndNothingPersonalForAGroup(test *testing.T) {
+	t := moodleTerm(test)
+	t.remove("in")
+	t.write("week1.csv", worksheet([5]string{"1", "A", submitted, onTime, "Pair"}, [5]string{"2", "B", submitted, onTime, "Pair"}, [5]string{"3", "C", "No submission", "-"}))
+	t.put("week1/"+inMoodle("Pair_7", "04b"), 40)
+	t.put("C/04b", 90)
+	t.marks = []rules.Mark{{Name: "A", Exercise: "04b", Points: 95}, {Name: "Pair", Exercise: "04b", Points: 5, Relative: true}}
+	t.expect("04b", "95|45|")
+	archive, err := zip.OpenReader(filepath.Join(t.dir, "out/upload/moodle-feedback-04b.zip"))
+	t.must(err)
+	defer archive.Close()
+	shared, _ := fs.ReadFile(archive, "Pair_7_assignsubmission_file_/feedback.html")
+	own, _ := fs.ReadFile(archive, "Student C_3_assignsubmission_file_/feedback.html")
+	if len(archive.File) != 2 || pointsOn(string(shared), "04b") != "45" || !bytes.Contains(own, []byte("no grade yet")) {
+		t.Errorf("the zip has %d pages, and the group's gives %q", len(archive.File), pointsOn(string(shared), "04b"))
+	}
+}
+
+// Most students hand in last week's notebook again.
+func TestOldNotebooksNeverCount(test *testing.T) {
+	t := moodleTerm(test)
+	t.course += "  04c: {deadline: 2026-11-10}\n"
+	t.remove("in/04b/week1/Student B_2_assignsubmission_file")
+	t.remove("in/04b/week1/Student C_3_assignsubmission_file")
+	t.write("week1.csv", timesOf(onTime, "-", "-"))
+	t.write("in/04c/a.csv", worksheet([5]string{"21", "A", submitted, onTime}, [5]string{"22", "B", submitted, onTime}, [5]string{"23", "C", submitted, onTime}))
+	for folder, old := range map[string]int{"Student A_21": 100, "Student B_22": 100, "Student C_23": untouched} {
+		t.put("04c/week2/"+inMoodle(folder, "04b"), old)
+		t.put("04c/week2/"+inMoodle(folder, "04c"), 80)
+	}
+	t.expect("04b", "70||0", "may be this work, but does not count there")
+	t.expectUpload("moodle-04c", "21=80|22=80|23=80")
+	t.write("in/04c/a.csv", strings.ReplaceAll(t.read("in/04c/a.csv"), onTime, afterClosing))
+	t.forget()
+	t.expect("04b", "70|0|0")
+}
+
+// Earlier releases gave a line to a copy in another assignment.
+func TestALineForACopyInAnotherAssignmentDatesNothing(test *testing.T) {
+	t := moodleTerm(test)
+	t.expect("04b", "70|100|100")
+	t.write("times.csv", strings.NewReplacer("11-02", "11-09", "A_1_", "A_21_", "B_2_", "B_22_", "C_3_", "C_23_").Replace(t.read("times.csv")))
+	t.expect("04b", "70|100|100")
+}
+
+func TestTheWorksheetsOfTwoAssignmentsAreRefused(test *testing.T) {
+	t := moodleTerm(test)
+	t.write("in/04b/other.csv", worksheet([5]string{"21", "A", submitted, late}))
+	t.expect("04b", "||", "are the worksheets of different assignments")
+	t.expectUpload("moodle-04b", "")
+}
+
+func TestMoodlesOwnVerdictOnLateness(test *testing.T) {
+	t := moodleTerm(test)
+	t.write("week1.csv", worksheet([5]string{"1", "A", submitted + " - 3 hours late", onTime}, [5]string{"2", "B", submitted + " - Graded", late}, [5]string{"3", "C", submitted, late}))
+	t.expect("04b", "||70", "Student A: 04b is unknown: Moodle marks the work as late", "Student B: 04b is unknown: the work is late by the course file")
+	t.course = strings.Replace(t.course, "10}", "10, by: faultline}", 1)
+	t.expect("04b", "70|70|70")
+}
+
+func TestAWorksheetForEachTutorialGroup(test *testing.T) {
+	t := moodleTerm(test)
+	t.write("week1.csv", worksheet([5]string{"1", "A", submitted, onTime}, [5]string{"2", "B", submitted, late}))
+	t.expect("04b", "70|70|")
+	t.write("in/04b/tuesday.csv", worksheet([5]string{"3", "C", submitted + " - Extension granted until: " + late, late}))
+	t.expect("04b", "70|70|100")
+	t.expectUpload("moodle-04b", "1=70|2=70|3=100")
+}
+
+func TestAReopenedSubmissionKeepsItsGrade(test *testing.T) {
+	t := moodleTerm(test)
+	t.expect("04b", "70|100|100")
+	t.write("week1.csv", worksheet([5]string{"1", "A", "Reopened", afterClosing}, [5]string{"2", "B", submitted, onTime}, [5]string{"3", "C", submitted, onTime}))
+	t.expect("04b", "70|100|100")
+	t.forget()
+	t.expect("04b", "|100|100", "the submission was reopened")
+	t.forget()
+	t.remove("in/04b/week1/Student A_1_assignsubmission_file")
+	t.expect("04b", "|100|100", "downloads no longer have it")
+}
+
+func TestAnUnreadableStatusMattersForTeamMatesAndAbsentees(test *testing.T) {
+	t := moodleTerm(test)
+	const unreadable = "No submission - Proroga concessa fino a: martedì, 10 dicembre 2026, 23:59"
+	t.course += "teams: {red: [A, B]}\n"
+	t.remove("in")
+	t.download("week1", 100)
+	t.write("week1.csv", worksheet([5]string{"1", "A", submitted, late}, [5]string{"2", "B", unreadable, "-"}, [5]string{"3", "C", unreadable, "-"}))
+	t.expect("04b", "||", "dicembre 2026, 23:59\" in week1.csv cannot be read")
+	t.forget()
+	t.write("week1.csv", strings.NewReplacer(late, onTime, " - 2 days 21 hours late", "").Replace(t.read("week1.csv")))
+	t.expect("04b", "100|100|")
+}
+
+// canvasTerm has Ann, Ben and Cem, of whom Ann has handed in 04b. That closed on 8 November.
+func canvasTerm(test *testing.T) *term {
+	t := newTerm(test)
+	t.course = "late: {percent_per_day: 10}\nexercises:\n  04b: {deadline: 2026-11-03, closes: 2026-11-08}\n"
+	t.list = "Student,ID,SIS Login ID,Section,Lab 04b (7)\nPoints Possible,,,,100\n\"Ax, Ann\",1,,A,\n\"Bo, Ben\",2,,A,\n\"Cu, Cem\",3,,A,\n\"Student, Test\",49,,A,\n"
+	t.write("in/gradebooks/2026-11-09T1000_Grades.csv", t.list)
+	t.put("submissions/axann_1_9_04b", 70)
+	return t
+}
+
+func TestAZeroNeedsTheLineCollected(test *testing.T) {
+	t := canvasTerm(test)
+	t.isUncollected = true
+	t.expect("04b", "70||", "Ben Bo, Cem Cu: 04b has closed", "collected: 2026-11-30 12:00")
+	t.expectUpload("canvas-04b", "1=70")
+	course := t.course
+	collect := func(at string) { t.course = strings.Replace(course, "11-08", "11-08, collected: "+at, 1) }
+	collect("2026-11-04 10:00")
+	t.expect("04b", "70||")
+	collect("2026-12-01")
+	t.refused("line 3: 04b is collected until 2026-12-01 23:59 UTC, which is in the future")
+	collect("2026-11-09 10:00")
+	t.course += "extensions: [{student: Cem Cu, until: 2026-11-12}]"
+	t.expect("04b", "70|0|", "Cem Cu: 04b has closed")
+	if page := t.read("out/class.html"); !strings.Contains(page, "04b: 1 graded, 1 unknown, 1 absent. The work was collected until 2026-11-09 10:00.") {
+		t.Error("the class page lacks the receipt")
+	}
+}
+
+func TestCanvasMarksWorkAsLate(test *testing.T) {
+	t := canvasTerm(test)
+	t.put("submissions/boben_LATE_2_902_04b", 100)
+	t.now = noon(6)
+	t.expect("04b", "70||", "Ben Bo: 04b is unknown: Canvas marks the work as late, but not by how much", "by: canvas")
+	course := t.course
+	t.course = strings.Replace(course, "10}", "10, by: canvas}", 1)
+	t.expect("04b", "70|100|")
+	t.expectUpload("canvas-04b", "1=70|2=100")
+	if !strings.Contains(t.read("out/students/Ben-Bo.html"), "100 of 100 points, before Canvas's late penalty") {
+		t.Error("Ben's page does not say that Canvas deducts points")
+	}
+	t.write("in/gradebooks/2026-11-10T1000_Grades.csv", strings.NewReplacer("1,,A,", "1,,A,70", "2,,A,", "2,,A,80").Replace(t.list))
+	if t.expect("04b", "70|100|"); t.summary.Decisions != nil || t.uploaded("canvas-04b") != "" {
+		t.Errorf("Canvas's penalty gives the decisions %q, or a new upload", t.summary.Decisions)
+	}
+	t.course = course
+	t.enter("boben", noon(5))
+	t.expect("04b", "70||", "may deduct points itself")
+	t.course = strings.Replace(course, "10}", "10, by: faultline}", 1)
+	t.expect("04b", "70|80|")
+}
+
+func TestTheNamesThatCanvasWrites(test *testing.T) {
+	t := canvasTerm(test)
+	t.put("submissions/studenttest_49_903_04b", 100)
+	t.write("in/04b/submissions/boben_2_link.html", "<a>")
+	t.expect("04b", "70||0", "Ben Bo: 04b is unknown", "only boben_2_link.html")
+	t.put("more/anon_qH3xF_88001_04b", 100)
+	t.put("more/LATE_anon_Zk81p_88002_04b", 100)
+	if t.expect("04b", "70||", "anonymously"); strings.Count(strings.Join(t.summary.Decisions, " "), "anonymously") != 1 {
+		t.Errorf("the decisions are %q", t.summary.Decisions)
+	}
+	t.expectUpload("canvas-04b", "")
+}
+
+func TestWhatNamesNoOwnerIsRefused(test *testing.T) {
+	for name, advice := range map[string]string{
+		"in/04b/04b.ipynb":           "mv in/04b/04b.ipynb in/04b/NAME/",
+		"in/04b/Ben Boo/04b.ipynb":   "rename the folder",
+		"in/04b/submissions (1).zip": "download it again",
+		"in/04b/submissions/a.csv":   "mv in/04b/submissions/a.csv in/04b/",
+	} {
+		t := canvasTerm(test)
+		t.write(name, "text")
+		if strings.HasSuffix(name, ".ipynb") {
+			t.write(name, madeUp(fakeVerdict{Score: 100}))
+		}
+		t.expect("04b", "70||", "is refused, and nothing is uploaded", advice)
+		t.expectUpload("canvas-04b", "")
+		t.remove(name)
+		t.expect("04b", "70|0|0")
+	}
+}
+
+func TestAMisfiledDownloadIsRefused(test *testing.T) {
+	t := canvasTerm(test)
+	t.course += "  04c: {closes: 2026-11-15}\n"
+	for _, name := range []string{"axann_1_901_04b", "axann_1_902_04c", "boben_2_903_04c", "cucem_3_904_04c"} {
+		t.put("04b/week2/"+name, 100)
+	}
+	t.expect("04b", "70||", "mv in/04b/week2 in/04c/")
+	t.expect("04c", "||")
 }

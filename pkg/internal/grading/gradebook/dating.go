@@ -4,12 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"path"
 	"slices"
 	"strings"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
 )
 
@@ -18,7 +17,7 @@ import (
 // its last change. Neither says when it was downloaded.
 type submission struct {
 	assignment *assignment
-	files      []*work
+	files      []*Attempt
 	times      []time.Time // from all worksheets, in order and without repetition
 }
 
@@ -30,158 +29,181 @@ func (b *Book) dateWork() {
 	for _, s := range submissions {
 		b.confirmTimes(s)
 	}
-	throughMoodle := map[string]bool{}
-	for _, w := range b.work {
-		if showsWork(w.report) && (w.isFromMoodle() && w.sheet.HasTimes() || b.lacksWorksheet(w)) {
-			throughMoodle[w.Exercise] = true
-		}
+	for i := range b.Attempts {
+		b.date(&b.Attempts[i])
 	}
-	for i := range b.work {
-		w := &b.work[i]
-		w.When = b.when(w, w.rows)
-		switch at := b.recorded(w); {
-		case !at.IsZero():
-			w.report.HandedIn, w.report.Clock, w.recorded = at, byRecord, true
-			w.When = rules.When{Evidence: rules.Exact, At: at, Source: "according to the " + byRecord}
-		case w.When.Evidence != rules.NoEvidence || !b.dated(w.Exercise) || slices.ContainsFunc(w.rows, isUnreadable):
-		case !w.isFromMoodle() && throughMoodle[w.Exercise]:
-			w.setRange(time.Time{}, b.Now, "it did not come through Moodle, so the worksheet's time is not its own; "+b.howToDate("set the file's time, and write file_times: true under late in the course file"))
-		case b.lacksWorksheet(*w):
-			w.setRange(time.Time{}, b.Now, NoWorksheet)
-			w.When.Lack = rules.NoWorksheet
-		case w.isFromMoodle() && w.rows != nil && !w.OtherAssignment && w.sheet.HasTimes():
-			w.setRange(time.Time{}, b.Now, "the worksheet lists no submission, so it seems older than the download; download the worksheet again")
-		}
-	}
-	var lacking []work
+	var lacking []Attempt
 	for _, s := range submissions {
 		lacking = append(lacking, b.dateVersions(s)...)
+		s.addMarkers()
 	}
 	b.doubtUnclearTimes()
 	b.doubtSharedTimes()
-	b.work = append(b.work, lacking...)
+	b.Attempts = append(b.Attempts, lacking...)
 }
 
-// NoWorksheet is part of the reason for each grade that is unknown because a class's folder has
-// a download from Moodle without its worksheet.
-const NoWorksheet = "no grading worksheet with Moodle's times and extensions was found for this exercise; add it to the downloads"
+// noWorksheet is the reason for each grade that is unknown because a download from Moodle lacks its worksheet.
+const noWorksheet = "no grading worksheet with Moodle's times and extensions was found for this work; download it into the assignment's folder"
 
-// lacksWorksheet reports whether some work came through Moodle, and no worksheet has times for
-// its exercise. Without a record of times, such work counts as punctual, with a warning.
-func (b *Book) lacksWorksheet(w work) bool {
-	return b.Times != nil && w.isFromMoodle() && !w.OtherAssignment && !w.sheet.HasTimes()
+// date sets what is known about an attempt's time without the times in worksheets.
+func (b *Book) date(w *Attempt) {
+	s := w.Submission
+	switch at := b.recorded(w); {
+	case !at.IsZero():
+		w.setTime(at, byRecord, "according to the "+byRecord)
+		w.recorded = true
+	case !s.Commit.Time.IsZero():
+		w.dateCommit()
+	case !s.Origin.Time.IsZero():
+		w.setTime(s.Origin.Time, s.Origin.Platform, "according to "+s.Origin.Platform)
+	case s.Origin.Platform == collect.Canvas && (w.Elsewhere || w.assignment.IsResit && !w.Resit):
+		w.When.Doubt = "Canvas has compared it with the deadline of another assignment; enter its time in times.csv"
+	case s.Origin.Late:
+		w.Clock, w.When.Evidence = collect.Canvas, rules.Late
+	case s.Origin.Platform == collect.Canvas:
+		w.Clock, w.When.Evidence = collect.Canvas, rules.Punctual
+	case w.isFromMoodle() && (w.rows == nil || !w.rows[0].sheet.List.HasTimes()):
+		w.When.Doubt, w.When.Lack = cmp.Or(w.assignment.conflict, noWorksheet), rules.NoWorksheet
+	case w.isFromMoodle():
+		w.When.Doubt = "the worksheet lists no submission, so it seems older than the download; download the worksheet again, or enter the time in times.csv"
+		if i := slices.IndexFunc(w.rows, isUnreadable); i >= 0 {
+			w.When.Doubt = cannotRead(w.rows[i])
+		} else if w.rows[0].Reopened {
+			w.When.Doubt = "the submission was reopened, so the worksheet no longer has its time; look it up in Moodle, and enter it in times.csv"
+		}
+	case b.Course.Listed(w.Exercise).Punctual && s.Repository == "" && !w.Elsewhere:
+		w.When.Evidence = rules.Punctual
+	case s.Repository != "":
+		w.When.Doubt = "it differs from its last commit, so that time does not count for it; enter its time in times.csv, or undo the change"
+	default:
+		w.When.Lack = rules.NoTime
+		w.When.Doubt = "nothing shows when the work was handed in; enter the times in times.csv, or write \"punctual: true\" under the exercise in the course file if all work without a time met the deadline"
+	}
+	if s.Origin.Late && !w.Elsewhere {
+		w.When.Marker = rules.CanvasLate
+	}
 }
 
-func (w work) isFromMoodle() bool { return w.report.From.Origin.System == moodle }
+func cannotRead(r row) string {
+	return fmt.Sprintf("%q in %s cannot be read, and may be a time or an extension; download the worksheet in English or German, and do not save it with a spreadsheet", r.Unreadable, r.sheet.Path)
+}
 
-func isUnreadable(e roster.Entry) bool { return e.Unreadable != "" }
+func isUnreadable(r row) bool { return r.Unreadable != "" }
 
-func (w *work) setRange(earliest, latest time.Time, doubt string) {
+func (w *Attempt) setTime(at time.Time, clock, source string) {
+	w.HandedIn, w.Clock = at, clock
+	w.When = rules.When{Evidence: rules.Exact, At: at, Source: source}
+}
+
+func (w *Attempt) setRange(earliest, latest time.Time, doubt string) {
 	w.When = rules.When{Evidence: rules.Between, Earliest: earliest, At: latest, Source: "at the latest", Doubt: doubt}
-	w.report.HandedIn, w.report.Clock = time.Time{}, ""
+	w.HandedIn, w.Clock = time.Time{}, ""
 }
 
-// submissions groups the work that worksheets describe. A file with another name than Moodle's
-// is taken for a renamed folder if there is no such folder. Otherwise it has come another
-// way, and loses its rows of the worksheet.
+// submissions groups the attempts that worksheets describe.
 func (b *Book) submissions() (all []*submission) {
 	type place struct {
 		assignment *assignment
 		row        string
 	}
 	byPlace := map[place]*submission{}
-	for i := range b.work {
-		w := &b.work[i]
-		if len(w.rows) == 0 || w.rows[0].Student.ID == "" || w.report.From.Revision != "" {
+	for i := range b.Attempts {
+		w := &b.Attempts[i]
+		if len(w.rows) == 0 || w.Empty {
 			continue
 		}
-		key := place{b.assignmentWith(w.sheet), w.rows[0].Student.ID}
+		key := place{w.assignment, w.rows[0].Student.ID}
 		if byPlace[key] == nil {
-			byPlace[key] = &submission{assignment: key.assignment, times: key.assignment.timesOf(w.rows)}
+			byPlace[key] = &submission{assignment: w.assignment, times: w.assignment.timesOf(w.rows)}
 			all = append(all, byPlace[key])
 		}
 		byPlace[key].files = append(byPlace[key].files, w)
-	}
-	for _, s := range all {
-		inMoodle := slices.ContainsFunc(s.files, (*work).isFromMoodle)
-		s.files = slices.DeleteFunc(s.files, func(w *work) bool {
-			if inMoodle && !w.isFromMoodle() {
-				w.rows = nil
-			}
-			return w.rows == nil
-		})
 	}
 	return all
 }
 
 // downloads returns the files of a submission in each download.
-func (s *submission) downloads() (downloads [][]*work) {
-	byPath := map[string][]*work{}
+func (s *submission) downloads() (downloads [][]*Attempt) {
+	byPath := map[string][]*Attempt{}
 	for _, w := range s.files {
-		dir := path.Dir(w.report.From.Path)
-		if m := moodleFolder.FindStringSubmatch(w.report.From.Path); m != nil {
-			dir = m[1]
-		} else if !slices.ContainsFunc(s.files, func(other *work) bool { return other != w && other.Exercise == w.Exercise }) {
-			dir = "" // each exercise may have a folder of its own
-		}
-		byPath[dir] = append(byPath[dir], w)
+		byPath[w.Submission.Origin.Download] = append(byPath[w.Submission.Origin.Download], w)
 	}
-	for _, dir := range slices.Sorted(maps.Keys(byPath)) {
-		downloads = append(downloads, byPath[dir])
+	for _, path := range slices.Sorted(maps.Keys(byPath)) {
+		downloads = append(downloads, byPath[path])
 	}
 	return downloads
 }
 
+// addMarkers gives the files of the latest version what the worksheet's status says about lateness.
+func (s *submission) addMarkers() {
+	rows, marker := s.files[0].rows, rules.MoodleLate
+	var last time.Time
+	for _, r := range rows {
+		if !r.sheet.List.HasStatus() || r.Draft || r.Reopened || isUnreadable(r) {
+			return
+		}
+		if last = slices.MaxFunc([]time.Time{last, r.Student.HandedIn}, time.Time.Compare); !r.MarkedLate && !r.Student.HandedIn.IsZero() {
+			marker = rules.MoodlePunctual
+		}
+	}
+	for _, w := range s.files {
+		if w.When.Evidence == rules.Exact && w.When.At.Equal(last) && !w.Elsewhere && !w.Resit {
+			w.When.Marker = marker
+		}
+	}
+}
+
 // undated returns the files in each version of a submission that the record does not explain.
-func (b *Book) undated(downloads [][]*work) (versions [][]*work) {
+func (b *Book) undated(downloads [][]*Attempt) (versions [][]*Attempt) {
 	at := map[string]int{}
 	for _, files := range downloads {
-		isNew := func(w *work) bool { return !b.isListed(w) && w.isDatable() && !w.report.Untouched }
-		if slices.ContainsFunc(files, func(w *work) bool { return w.recorded }) && !slices.ContainsFunc(files, isNew) {
+		isNew := func(w *Attempt) bool { return !w.recorded && w.isDatable() && !w.Verdict.Untouched }
+		if slices.ContainsFunc(files, func(w *Attempt) bool { return w.recorded }) && !slices.ContainsFunc(files, isNew) {
 			continue
 		}
 		var contents []string
-		if len(downloads) > 1 { // otherwise no file needs to be read again
-			for _, w := range files {
-				contents = append(contents, w.Exercise+" "+w.content())
-			}
+		for _, w := range files {
+			contents = append(contents, w.Exercise+" "+w.Submission.Content())
 		}
 		key := strings.Join(slices.Sorted(slices.Values(contents)), " ")
 		if _, seen := at[key]; !seen {
 			at[key], versions = len(versions), append(versions, nil)
 		}
-		versions[at[key]] = append(versions[at[key]], slices.DeleteFunc(slices.Clone(files), func(w *work) bool { return w.recorded })...)
+		versions[at[key]] = append(versions[at[key]], slices.DeleteFunc(slices.Clone(files), func(w *Attempt) bool { return w.recorded })...)
 	}
 	return versions
 }
 
-// unusedTimes returns the worksheets' times that the record has given to no file.
-func (b *Book) unusedTimes(s *submission) []time.Time {
-	return slices.DeleteFunc(slices.Clone(s.times), func(at time.Time) bool {
-		return slices.ContainsFunc(b.linesOf[s.files[0].owner], func(i int) bool {
+// unusedTimes returns those of a worksheet's times that the record has given to no file of an owner.
+func (b *Book) unusedTimes(a *assignment, owner string, times []time.Time) []time.Time {
+	return slices.DeleteFunc(slices.Clone(times), func(at time.Time) bool {
+		return slices.ContainsFunc(b.linesOf[owner], func(i int) bool {
 			line := b.Times[i]
-			here := b.assignmentWith(b.sheetOf(line.Exercise)) == s.assignment || slices.ContainsFunc(s.files, func(w *work) bool { return w.Exercise == line.Exercise })
-			return here && line.At.Truncate(time.Minute).Equal(at.Truncate(time.Minute)) && !b.isElsewhere(line, s.files[0])
+			origin := collect.ReadOrigin(line.File)
+			isHere := origin.Platform != collect.Moodle || a.rowsOf(origin) != nil
+			return isHere && slices.Contains(a.Exercises, line.Exercise) && line.At.Truncate(time.Minute).Equal(at.Truncate(time.Minute))
 		})
 	})
 }
 
 // dateVersions shares the worksheets' times among the versions of a submission. It returns
 // attempts that stand for a version which no download has.
-func (b *Book) dateVersions(s *submission) []work {
-	if len(s.times) == 0 || slices.ContainsFunc(s.files[0].rows, isUnreadable) {
+func (b *Book) dateVersions(s *submission) []Attempt {
+	if len(s.times) == 0 || slices.ContainsFunc(s.files[0].rows, func(r row) bool { return isUnreadable(r) && r.Student.HandedIn.IsZero() }) {
 		return nil
 	}
 	downloads := s.downloads()
-	versions, times := b.undated(downloads), b.unusedTimes(s)
+	versions, times := b.undated(downloads), b.unusedTimes(s.assignment, s.files[0].owner, s.times)
 	files := slices.Concat(versions...)
 	switch {
 	case len(versions) == 0:
 		return b.laterVersion(s, times, len(downloads))
 	case len(versions) == 1 && len(times) == 1:
 		for _, w := range files {
-			w.report.HandedIn, w.report.Clock, w.described = times[0], byList, times[0]
-			w.When = rules.When{Evidence: rules.Exact, At: times[0], Source: "according to the " + byList}
+			w.setTime(times[0], byList, "according to the "+byList)
+			if !slices.ContainsFunc(w.rows, isUnreadable) {
+				w.described = times[0]
+			}
 		}
 		return nil
 	}
@@ -189,9 +211,9 @@ func (b *Book) dateVersions(s *submission) []work {
 	if len(times) >= len(versions) { // each version has a worksheet
 		earliest, latest = times[0], times[len(times)-1]
 	}
-	doubt := "the submission has changed, and nothing shows which version a worksheet describes; " + b.howToDate("grade each download with its own worksheet")
+	doubt := "the submission has changed, and nothing shows which version a worksheet describes; enter its time in times.csv"
 	if len(times) == 0 {
-		doubt = "the worksheet describes another version of this submission; download the worksheet again, or " + b.howToDate("")
+		doubt = "the worksheet describes another version of this submission; download the worksheet again, or enter its time in times.csv"
 	}
 	for _, w := range files {
 		w.setRange(earliest, latest, doubt)
@@ -206,12 +228,12 @@ func (b *Book) dateVersions(s *submission) []work {
 }
 
 // worstOfEach returns, for each exercise that all versions have, its file in the version that scores least.
-func worstOfEach(versions [][]*work) (worst []*work) {
-	byScore := func(a, b *work) int { return cmp.Compare(a.Score, b.Score) }
+func worstOfEach(versions [][]*Attempt) (worst []*Attempt) {
+	byScore := func(a, b *Attempt) int { return cmp.Compare(a.Score, b.Score) }
 	for _, w := range versions[0] {
-		var best []*work
+		var best []*Attempt
 		for _, files := range versions {
-			if same := slices.DeleteFunc(slices.Clone(files), func(other *work) bool { return other.Exercise != w.Exercise || other.Resit != w.Resit }); len(same) > 0 {
+			if same := slices.DeleteFunc(slices.Clone(files), func(other *Attempt) bool { return other.Exercise != w.Exercise || other.Resit != w.Resit }); len(same) > 0 {
 				best = append(best, slices.MaxFunc(same, byScore))
 			}
 		}
@@ -224,7 +246,7 @@ func worstOfEach(versions [][]*work) (worst []*work) {
 
 // laterVersion handles a worksheet whose time is after that of every file. If there is a
 // download for each time, the student has handed in the same files again.
-func (b *Book) laterVersion(s *submission, unused []time.Time, downloads int) (lacking []work) {
+func (b *Book) laterVersion(s *submission, unused []time.Time, downloads int) (lacking []Attempt) {
 	if len(unused) == 0 || b.isIrrelevant(s.files[0].owner) {
 		return nil
 	}
@@ -247,14 +269,11 @@ func (b *Book) laterVersion(s *submission, unused []time.Time, downloads int) (l
 		b.note("the worksheet lists a later submission by %s on %s, but the downloads have no new file, so the earlier time counts", b.nameOf(*first), rules.Minute(last))
 		return nil
 	}
-	problem := fmt.Sprintf("it lists a later submission on %s, but no new file was found; download the submissions again, and keep the earlier download", rules.Minute(last))
-	if b.Times != nil {
-		problem += "; if the file has not changed, repeat its line in times.csv with this time"
-	}
-	for _, exercise := range b.kept {
-		if b.assignmentWith(b.sheetOf(exercise)) == s.assignment && b.dated(exercise) {
-			w := b.undownloaded(exercise, last, problem)
-			w.Student, w.Team, w.later = first.Student, first.Team, true
+	problem := fmt.Sprintf("it lists a later submission on %s, but no new file was found; download the submissions again, and keep the earlier download; if the file has not changed, repeat its line in times.csv with this time", rules.Minute(last))
+	for _, exercise := range s.assignment.Exercises {
+		if b.dated(exercise) {
+			w := undownloaded(exercise, last, problem)
+			w.Student, w.Team, w.Resit = first.Student, first.Team, s.assignment.IsResit
 			lacking = append(lacking, w)
 		}
 	}
@@ -262,4 +281,4 @@ func (b *Book) laterVersion(s *submission, unused []time.Time, downloads int) (l
 }
 
 // nameOf returns the name of the student or team that has handed in some work.
-func (b *Book) nameOf(w work) string { return cmp.Or(w.Team, b.people.byID[w.Student].String()) }
+func (b *Book) nameOf(w Attempt) string { return cmp.Or(w.Team, b.people.byID[w.Student].String()) }

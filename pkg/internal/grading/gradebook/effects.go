@@ -19,7 +19,7 @@ func (b *Book) warnOfIdleLines() {
 			}
 		}
 		applies := func(e *exercise.Exercise) bool { return b.inCourse(e.Name) && b.whyIdle(x, e.Name) == "" }
-		if len(x.Exercises) == 0 && !slices.ContainsFunc(b.Class.Exercises, applies) {
+		if len(x.Exercises) == 0 && !slices.ContainsFunc(b.Exercises, applies) {
 			report(x.Student.Line, "the extension has no effect, because it moves no deadline: name its exercise, and give that a deadline")
 		}
 	}
@@ -29,20 +29,27 @@ func (b *Book) warnOfIdleLines() {
 		}
 	}
 	for _, r := range b.renamed {
-		isFormer := func(w work) bool { return w.author != nil && isCalled(*w.author, r.former) }
-		if b.WholeClass && slices.Contains(b.kept, quiz.Graded.Name) && !slices.ContainsFunc(b.work, isFormer) && b.enrolment[r.who.here.ID].Formerly == "" {
+		isFormer := func(w Attempt) bool {
+			return w.author != nil && isCalled(*w.author, r.former) || sameName(w.Submission.Origin.Name, r.former)
+		}
+		if b.IsAssigned(quiz.Graded.Name) && !slices.ContainsFunc(b.Attempts, isFormer) && b.enrolment[r.who.who.ID].Formerly == "" {
 			report(r.who.Line, "the rename has no effect, because no quiz that was handed in was written for %q", r.former)
 		}
 	}
+	for _, e := range b.Course.Exercises {
+		if !e.Collected.IsZero() && e.Closes.IsZero() {
+			report(e.Line, "collected has no effect, because %s never closes: set closes for it", number(e.Name))
+		}
+	}
 	for _, t := range b.teams {
-		for _, name := range b.kept {
+		for _, name := range b.assigned {
 			if t.Exercises.Covers(name) && name != quiz.Graded.Name && b.isSplitByGroups(t, name) {
 				report(t.Name.Line, "the team %s is overruled in %s, because the worksheet puts its members into different groups: limit the team to its exercises", t.Name.Text, number(name))
 			}
 		}
 	}
-	hasDeadline := func(e *exercise.Exercise) bool { return !b.Class.Late.Deadline(e.Name).IsZero() }
-	if b.WholeClass && b.Course.Percent > 0 && !slices.ContainsFunc(b.Class.Exercises, hasDeadline) {
+	hasDeadline := func(e *exercise.Exercise) bool { return !b.Course.Listed(e.Name).Deadline.IsZero() }
+	if b.Course.Percent > 0 && !slices.ContainsFunc(b.Exercises, hasDeadline) {
 		b.note("%s: percent_per_day has no effect, because no exercise has a deadline", b.Course.Path)
 	}
 }
@@ -68,7 +75,7 @@ func (b *Book) whyIdle(x extension, name string) string {
 // isReplacedByGroups reports whether Moodle has groups for an exercise, none of which has a team's name.
 func (b *Book) isReplacedByGroups(team, name string) bool {
 	groups := map[string]bool{}
-	for _, e := range b.sheetOf(name).Worksheet() {
+	for _, e := range b.Participants(b.Sheets(name)) {
 		groups[e.Group] = true
 	}
 	delete(groups, "")
@@ -78,8 +85,9 @@ func (b *Book) isReplacedByGroups(team, name string) bool {
 // isSplitByGroups reports whether Moodle has members of a team in different groups.
 func (b *Book) isSplitByGroups(t team, name string) bool {
 	groups := map[string]bool{}
+	entries := b.Participants(b.Sheets(name))
 	for _, m := range t.members {
-		for _, e := range b.entryOf(m.here, b.sheetOf(name)) {
+		if e, ok := entries[m.who.ID]; ok {
 			groups[e.Group] = true
 		}
 	}

@@ -2,12 +2,13 @@ package gradebook
 
 import (
 	"maps"
-	"regexp"
 	"slices"
 
 	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
+	"github.com/faultline-go/faultline/pkg/internal/system/convert"
 )
 
 // followPeople teaches all lists the other names of their students. Those who have left return to
@@ -16,35 +17,26 @@ func (b *Book) followPeople() {
 	if b.History == nil {
 		return
 	}
-	b.Sheets, b.Exports, b.Worksheets = slices.Clone(b.Sheets), slices.Clone(b.Exports), maps.Clone(b.Worksheets)
-	named := slices.Sorted(maps.Keys(b.Worksheets))
-	var tables [][]rules.Identity
-	for _, s := range slices.Concat(b.Sheets, b.Exports) {
-		tables = append(tables, s.List.Identities())
+	b.Exports = slices.Clone(b.Exports)
+	var lists []*collect.Table
+	for _, a := range b.assignments {
+		for i := range a.sheets {
+			lists = append(lists, &a.sheets[i])
+		}
 	}
-	for _, exercise := range named {
-		tables = append(tables, b.Worksheets[exercise].Identities())
+	for i := range b.Exports {
+		lists = append(lists, &b.Exports[i])
 	}
+	tables := convert.All(lists, func(t *collect.Table) []rules.Identity { return t.List.Identities() })
 	var renamed [][2]string
 	for _, r := range b.Course.Renamed {
 		if now, ok := b.Roster.Named(r.Student.Text); ok {
 			renamed = append(renamed, [2]string{now.ID, r.Former.Text})
 		}
 	}
-	all, next := roster.Follow(b.History, append(tables, b.recordedParticipants()...), renamed), 0
-	learn := func(list *roster.List) *roster.List {
-		if next++; list == nil {
-			return nil
-		}
-		return list.With(nil, all.Aliases(next-1))
-	}
-	for _, sheets := range [][]Sheet{b.Sheets, b.Exports} {
-		for i := range sheets {
-			sheets[i].List = learn(sheets[i].List)
-		}
-	}
-	for _, exercise := range named {
-		b.Worksheets[exercise] = learn(b.Worksheets[exercise])
+	all := roster.Follow(b.History, append(tables, b.recordedParticipants()...), renamed)
+	for i, t := range lists {
+		t.List = t.List.With(nil, all.Aliases(i))
 	}
 	if b.Roster != nil {
 		b.enrol(all.Students(), renamed)
@@ -69,19 +61,17 @@ func (b *Book) enrol(students []roster.Person, renamed [][2]string) {
 		aliases[pair[0]] = append(aliases[pair[0]], rules.Identity{ID: pair[1]})
 	}
 	b.Roster = b.Roster.With(left, aliases)
-	b.Class.List = b.Roster
 }
-
-var participantFolder = regexp.MustCompile(`([^/]+)_(\d+)_assignsubmission_`)
 
 // recordedParticipants returns Moodle's numbers from the paths in the record of times, with a list
 // for each exercise. These outlast a worksheet that a later download has replaced.
 func (b *Book) recordedParticipants() (lists [][]rules.Identity) {
 	byExercise, seen := map[string][]rules.Identity{}, map[[2]string]bool{}
 	for _, line := range b.Times {
-		if m := participantFolder.FindStringSubmatch(line.File); m != nil && !seen[[2]string{line.Exercise, m[2]}] {
-			seen[[2]string{line.Exercise, m[2]}] = true
-			byExercise[line.Exercise] = append(byExercise[line.Exercise], rules.Identity{ID: m[2], Name: m[1]})
+		o := collect.ReadOrigin(line.File)
+		if key := [2]string{line.Exercise, o.Number}; o.Platform == collect.Moodle && o.Number != "" && !seen[key] {
+			seen[key] = true
+			byExercise[line.Exercise] = append(byExercise[line.Exercise], rules.Identity{ID: o.Number, Name: o.Name})
 		}
 	}
 	for _, exercise := range slices.Sorted(maps.Keys(byExercise)) {
@@ -99,8 +89,12 @@ func (b *Book) IsRenamed(id string) bool { return b.enrolment[id].Formerly != ""
 // isIrrelevant reports whether a student's work counts for nobody, because the student has left
 // and had no team.
 func (b *Book) isIrrelevant(id string) bool {
-	return b.HasLeft(id) && !slices.ContainsFunc(b.teams, func(t team) bool {
-		return slices.ContainsFunc(t.members, func(m name) bool { return m.here.ID == id })
+	return b.HasLeft(id) && !b.isInTeam(id)
+}
+
+func (b *Book) isInTeam(id string) bool {
+	return slices.ContainsFunc(b.teams, func(t team) bool {
+		return slices.ContainsFunc(t.members, func(m name) bool { return m.who.ID == id })
 	})
 }
 
@@ -115,9 +109,9 @@ func (b *Book) wasCalled(id string, author quiz.Student) bool {
 // is never that of a student who has another row in the platform's table.
 func (b *Book) narrowStrangers() {
 	unlisted := map[*roster.List][]string{}
-	for i := range b.work {
-		w := &b.work[i]
-		if b.HasLeft(w.Student) && !w.report.Untouched {
+	for i := range b.Attempts {
+		w := &b.Attempts[i]
+		if b.HasLeft(w.Student) && !w.Verdict.Untouched {
 			w.Candidates = b.enrolment[w.Student].Successors
 		} else if table := b.tableOfStranger(*w); table != nil {
 			if _, known := unlisted[table]; !known {
@@ -132,15 +126,15 @@ func (b *Book) narrowStrangers() {
 }
 
 // tableOfStranger returns the platform's table that has a stranger's number, or nil.
-func (b *Book) tableOfStranger(w work) *roster.List {
-	switch origin := w.report.From.Origin; {
+func (b *Book) tableOfStranger(w Attempt) *roster.List {
+	switch origin := w.Submission.Origin; {
 	case !w.Stranger:
-	case origin.System == moodle && w.rows != nil && !anonymous.MatchString(origin.Student):
-		return w.sheet
-	case origin.System == canvas:
+	case w.rows != nil && !anonymous.MatchString(origin.Owner()):
+		return w.rows[0].sheet.List
+	case origin.Platform == collect.Canvas:
 		for _, export := range slices.Backward(b.Exports) {
-			s, found := export.List.Find(origin.Student)
-			if _, listed := b.Class.List.Same(s, export.List); found && !listed {
+			s, found, _ := export.List.Find(origin.Owner())
+			if _, listed := b.Roster.Same(s, export.List); found && !listed {
 				return export.List
 			}
 		}
@@ -150,7 +144,7 @@ func (b *Book) tableOfStranger(w work) *roster.List {
 
 func (b *Book) absentFrom(table *roster.List) (ids []string) {
 	for _, s := range b.Enrolled.Students {
-		if _, ok := table.Same(s, b.Class.List); !ok {
+		if _, ok := table.Same(s, b.Roster); !ok {
 			ids = append(ids, s.ID)
 		}
 	}

@@ -1,4 +1,4 @@
-package gradebook
+package gradebook_test
 
 import (
 	"fmt"
@@ -20,6 +20,9 @@ const (
 type story struct {
 	platform       string
 	percent, today int
+	collected      int  // the day of the last download, or 0
+	isPunctual     bool // the instructor declares so for work without a time
+	lateBy         string
 	closes         map[string]int // by exercise
 	team           []string       // the members of the team red
 	teamFor        string         // its exercise, or "" for all
@@ -74,21 +77,25 @@ func (s story) cost(who string, h handIn, day int) int {
 	if day > closes {
 		return 100
 	}
+	if s.lateBy == "canvas" {
+		return 0
+	}
 	return min(100, max(0, day-due)*s.percent)
 }
 
 // days returns the days on which the work may have arrived, as far as the platform tells.
 func (s story) days(who string, h handIn) []int {
-	_, closes := s.dates(who, h.exercise)
 	switch {
+	case s.platform == "files" && !s.isPunctual:
+		return []int{deadline, s.today}
 	case s.platform == "files", s.platform == "canvas" && h.day <= deadline:
 		return []int{deadline}
 	case s.platform != "canvas":
 		return []int{h.day}
-	case s.today <= closes:
+	case s.lateBy == "canvas" && h.exercise != theQuiz:
 		return []int{deadline + 1}
 	}
-	return []int{deadline + 1, closes + 1}
+	return []int{deadline + 1, s.today}
 }
 
 // replaced reports whether a later commit takes the place of this one.
@@ -108,7 +115,7 @@ const (
 func (s story) grade(who, exercise string) string {
 	worst, best, anything := 0, 0, false
 	for _, h := range s.handedIn {
-		if h.exercise != exercise || !slices.Contains(s.partners(who, exercise), h.who) || s.replaced(who, h) {
+		if h.exercise != exercise || !slices.Contains(s.partners(who, exercise), h.who) || s.replaced(who, h) || s.platform == "git" && h.score == untouched {
 			continue
 		}
 		low, high, days := max(0, h.score), max(0, h.score), s.days(who, h)
@@ -116,6 +123,13 @@ func (s story) grade(who, exercise string) string {
 			high = 100
 		}
 		worst, best = max(worst, low-s.cost(who, h, slices.Max(days))), max(best, high-s.cost(who, h, slices.Min(days)))
+	}
+	_, closes := s.dates(who, exercise)
+	if exercise == theQuiz {
+		closes = max(closes, s.resits[who])
+	}
+	if !anything && s.today > closes && s.collected <= closes { // nothing proves that the work is missing
+		best = 100
 	}
 	added := 0
 	for _, name := range []string{"red", who} {
@@ -130,9 +144,8 @@ func (s story) grade(who, exercise string) string {
 			}
 		}
 	}
-	_, closes := s.dates(who, exercise)
 	switch {
-	case !anything && (s.today <= closes || exercise == theQuiz && s.today <= s.resits[who]):
+	case !anything && s.today <= closes:
 		return pending
 	case max(0, worst+added) != max(0, best+added):
 		return unknown

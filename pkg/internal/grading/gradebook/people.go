@@ -14,7 +14,7 @@ import (
 // person is somebody who may get a grade.
 type person struct {
 	roster.Student
-	listed bool // on this run's list
+	listed bool // on the roster
 	// author is the student for whom the quiz of an anonymous participant was written.
 	author *quiz.Student
 }
@@ -34,50 +34,39 @@ func (p *persons) add(who person) {
 // name is a student whom the course file names.
 type name struct {
 	coursefile.Value
-	// here is the student on this run's list. Its ID is empty if the list, which may cover
-	// only a part of the class, has no such student.
-	here     roster.Student
-	onRoster roster.Student // zero without a roster
+	who roster.Student // without a roster, its ID is the text
 }
 
 // lookUp finds a student whom the course file names.
 func (b *Book) lookUp(written coursefile.Value) (name, error) {
-	n, ok := name{Value: written}, false
-	if n.onRoster, ok = b.Roster.Named(n.Text); ok {
-		if same, ok := b.onList(n.onRoster, b.Roster); ok {
-			n.here = same
-			return n, nil
-		}
-	} else if b.Roster != nil {
-		return n, b.Course.Errorf(n.Line, "%q is not on the roster, or fits several students: use an e-mail address or ID from %s", n.Text, b.Course.Roster.Text)
+	if b.Roster == nil {
+		return name{written, roster.Student{ID: written.Text}}, nil
 	}
-	if b.Class.List == nil {
-		n.here = roster.Student{ID: n.Text}
-	} else {
-		n.here, _ = b.Class.List.Named(n.Text)
+	who, ok := b.Roster.Named(written.Text)
+	if !ok {
+		return name{}, b.Course.Errorf(written.Line, "%q is not on the roster, or fits several students: use an e-mail address or ID from %s", written.Text, b.Course.Roster.Text)
 	}
-	return n, nil
+	return name{written, who}, nil
 }
 
 // idsOf returns the IDs of the persons whom a name fits.
 func (b *Book) idsOf(n name) (ids []string) {
-	if b.Class.List != nil && n.here.ID != "" {
-		return []string{n.here.ID}
+	if b.Roster != nil {
+		return []string{n.who.ID}
 	}
 	for _, id := range b.people.ids {
-		p := b.people.byID[id]
-		if b.is(p.Student, n.here) || p.author != nil && (isCalled(*p.author, n.Text) || b.renamed.Wrote(b.Roster, n.onRoster, *p.author)) {
+		if p := b.people.byID[id]; b.is(p.Student, n.who) || p.author != nil && isCalled(*p.author, n.Text) {
 			ids = append(ids, id)
 		}
 	}
 	return ids
 }
 
-// onList returns the student of this run's list who is s on another list. Without a
-// list for the run, the student gets an ID that is the same in every assignment.
+// onList returns the student of the roster who is s on another list. Without a
+// roster, the student gets an ID that is the same in every assignment.
 func (b *Book) onList(s roster.Student, from *roster.List) (roster.Student, bool) {
-	if b.Class.List != nil {
-		return b.Class.List.Same(s, from)
+	if b.Roster != nil {
+		return b.Roster.Same(s, from)
 	}
 	if _, unique := from.Named(s.String()); unique || s.Email != "" {
 		s.ID = cmp.Or(s.Email, s.String())
@@ -88,12 +77,12 @@ func (b *Book) onList(s roster.Student, from *roster.List) (roster.Student, bool
 // canonical gives a member of a team the ID that the course file uses. Without a list,
 // the folder and the file may spell it differently.
 func (b *Book) canonical(who roster.Student) roster.Student {
-	if b.Class.List != nil {
+	if b.Roster != nil {
 		return who
 	}
 	for _, t := range b.teams {
-		if i := slices.IndexFunc(t.members, func(m name) bool { return b.is(who, m.here) }); i >= 0 {
-			who.ID = t.members[i].here.ID
+		if i := slices.IndexFunc(t.members, func(m name) bool { return b.is(who, m.who) }); i >= 0 {
+			who.ID = t.members[i].who.ID
 			break
 		}
 	}
@@ -103,7 +92,7 @@ func (b *Book) canonical(who roster.Student) roster.Student {
 // is reports whether a submission's owner is a student whom the course file names.
 // Without a list, the file's text is compared with whatever is known of the owner.
 func (b *Book) is(owner, named roster.Student) bool {
-	if b.Class.List != nil {
+	if b.Roster != nil {
 		return owner.ID != "" && owner.ID == named.ID
 	}
 	return sameName(owner.ID, named.ID) || sameName(owner.String(), named.ID) || sameName(owner.Email, named.ID)
@@ -118,8 +107,6 @@ func sameName(a, b string) bool {
 
 var (
 	betweenDigits = regexp.MustCompile(`(\d)\W+(\d)`)
-	// platformNumber is what Moodle and Canvas append to a name.
-	platformNumber = regexp.MustCompile(`_\d+$`)
 	// anonymous matches how Moodle names a student, and a student's folder, in anonymous marking.
 	anonymous = regexp.MustCompile(`^(Participant|Teilnehmer\S*?)[ _]?\d+$`)
 )

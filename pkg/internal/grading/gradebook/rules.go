@@ -7,7 +7,6 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
 	"github.com/faultline-go/faultline/pkg/internal/grading/coursefile"
-	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
 )
 
@@ -41,8 +40,8 @@ func (b *Book) readCourse() (err error) {
 	}
 	for _, written := range b.Course.Extensions {
 		x := extension{Extension: written}
-		if i := slices.IndexFunc(b.teams, func(t team) bool { return sameName(t.Name.Text, x.Student.Text) }); i >= 0 {
-			x.team = b.teams[i].Name.Text
+		if t := b.teamCalled(x.Student.Text); t != nil {
+			x.team = t.Name.Text
 		} else if x.who, err = b.lookUp(x.Student); err != nil {
 			return err
 		}
@@ -70,7 +69,7 @@ func (b *Book) readTeam(written coursefile.Team) error {
 		if err != nil {
 			return err
 		}
-		isHere := func(m name) bool { return b.is(who.here, m.here) }
+		isHere := func(m name) bool { return b.is(who.who, m.who) }
 		if slices.ContainsFunc(t.members, isHere) {
 			continue
 		}
@@ -89,132 +88,130 @@ func (b *Book) readTeam(written coursefile.Team) error {
 }
 
 func (b *Book) fitsStudent(text string) bool {
-	_, listed := b.Class.List.Named(text)
 	_, enrolled := b.Roster.Named(text)
-	return listed || enrolled || slices.ContainsFunc(b.teams, func(t team) bool {
+	return enrolled || slices.ContainsFunc(b.teams, func(t team) bool {
 		return slices.ContainsFunc(t.members, func(m name) bool { return sameName(m.Text, text) })
 	})
 }
 
-// absent prefixes the ID of a student who gets no grade in this run. Such a student's
-// extension still applies to a team, and still withholds the key.
-const absent = "\x00"
+// teamCalled returns the course file's team with a name, or nil.
+func (b *Book) teamCalled(name string) *team {
+	if i := slices.IndexFunc(b.teams, func(t team) bool { return sameName(t.Name.Text, name) }); i >= 0 {
+		return &b.teams[i]
+	}
+	return nil
+}
 
-// idsOrAbsent is idsOf, but never returns an empty list.
-func (b *Book) idsOrAbsent(n name) []string {
+// idsOrText is idsOf, but never returns an empty list. The extension of a student who has no
+// files in a class without a roster still applies to a team, and still withholds the key.
+func (b *Book) idsOrText(n name) []string {
 	if ids := b.idsOf(n); ids != nil {
 		return ids
 	}
-	if n.onRoster.ID != "" {
-		return []string{absent + n.onRoster.ID}
-	}
-	return []string{absent + n.Text}
+	return []string{n.Text}
 }
 
-// stateRules returns what the course file, the flags and the worksheets have decided.
+// stateRules returns what the course file and the worksheets have decided.
 func (b *Book) stateRules() rules.Rules {
-	policy := rules.Rules{PercentPerDay: b.Class.Late.Percent, Resits: map[string]time.Time{}, Now: b.Now}
-	for _, e := range b.Class.Exercises {
-		policy.Exercises = append(policy.Exercises, rules.Exercise{Name: e.Name, Points: float64(e.Max()), Deadline: b.Class.Late.Deadline(e.Name), Closes: b.closes(e.Name),
-			Assigned: b.WholeClass && slices.Contains(b.kept, e.Name), Individual: e.Name == quiz.Graded.Name, UnknownExtensions: b.unknownExtensions(e.Name),
-			Uncollected: b.isUncollected(e.Name), Written: float64(b.Course.Listed(e.Name).Written)})
-		b.addWorksheet(&policy, e.Name)
+	policy := rules.Rules{PercentPerDay: b.Course.Percent, LateBy: b.Course.LateBy, Resits: map[string]time.Time{}, Now: b.Now}
+	for _, listed := range b.Course.Exercises {
+		e := listed.Rule(b.Most(listed.Name))
+		e.Assigned = b.IsAssigned(e.Name)
+		policy.Exercises = append(policy.Exercises, e)
+		b.addWorksheets(&policy, e.Name)
 	}
 	for _, t := range b.teams {
 		stated := rules.Team{Name: t.Name.Text, Exercises: t.Exercises}
 		for _, m := range t.members {
-			if b.Class.List == nil {
-				b.people.add(person{Student: b.canonical(m.here)})
+			if b.Roster == nil {
+				b.people.add(person{Student: b.canonical(m.who)})
 			}
-			stated.Members = append(stated.Members, b.idsOrAbsent(m)[0])
+			stated.Members = append(stated.Members, b.idsOrText(m)[0])
 		}
 		policy.Teams = append(policy.Teams, stated)
 	}
 	for _, x := range b.extensions {
 		students := []string{""}
 		if x.team == "" {
-			students = b.idsOrAbsent(x.who)
+			students = b.idsOrText(x.who)
 		}
 		for _, id := range students {
 			policy.Extensions = append(policy.Extensions, rules.Extension{Student: id, Team: x.team, Exercises: x.Exercises, Until: x.Until, Days: x.Days})
 		}
 	}
 	for _, x := range b.resits {
-		for _, id := range b.idsOrAbsent(x.who) {
+		for _, id := range b.idsOrText(x.who) {
 			if x.until.After(policy.Resits[id]) {
 				policy.Resits[id] = x.until
 			}
 		}
 	}
 	for _, id := range b.people.ids {
-		if b.people.byID[id].listed || b.Class.List == nil {
+		if b.people.byID[id].listed || b.Roster == nil {
 			policy.Students = append(policy.Students, id)
 		}
 	}
 	return policy
 }
 
-func (b *Book) closes(exercise string) time.Time { return b.Course.Listed(exercise).Closes }
-
 // due returns an exercise's deadline, or else its closing time.
-func (b *Book) due(exercise string) time.Time {
-	return cmp.Or(b.Class.Late.Deadline(exercise), b.closes(exercise))
-}
+func (b *Book) due(exercise string) time.Time { return b.Course.Listed(exercise).Due() }
 
 // dated reports whether the time of an attempt can matter.
-func (b *Book) dated(exercise string) bool {
-	return !b.Class.Late.Deadline(exercise).IsZero() || !b.closes(exercise).IsZero()
+func (b *Book) dated(exercise string) bool { return !b.due(exercise).IsZero() }
+
+// addWorksheets states the groups and the due dates in an exercise's worksheets. If the exercise is
+// handed in through Moodle, a student without a readable row may have any extension.
+func (b *Book) addWorksheets(policy *rules.Rules, exercise string) {
+	scope, groups, hasRow := []string{exercise}, map[string]int{}, map[string]bool{}
+	postponed, isAnonymous, unknown := 0, false, ""
+	for _, a := range b.assignmentsOf(exercise) {
+		unknown = cmp.Or(unknown, a.conflict)
+		for _, r := range a.rows {
+			id := b.participant(r).ID
+			x := rules.Extension{Student: id, Exercises: scope, Until: r.Student.Due, Platform: true}
+			if isUnreadable(r) {
+				x.Unknown = cannotRead(r)
+			}
+			policy.Extensions, hasRow[id] = append(policy.Extensions, x), true
+			isAnonymous = isAnonymous || anonymous.MatchString(r.Student.String())
+			if rules.DaysLate(b.due(exercise), r.Student.Due) > 0 {
+				postponed++
+			}
+			if r.Group == "" {
+				continue
+			}
+			if _, known := groups[r.Group]; !known {
+				groups[r.Group], policy.Teams = len(policy.Teams), append(policy.Teams, rules.Team{Name: r.Group, Exercises: scope})
+			}
+			t := &policy.Teams[groups[r.Group]]
+			t.Members = append(t.Members, id)
+		}
+	}
+	if 2*postponed > len(hasRow) && b.IsAssigned(exercise) {
+		b.note("the worksheet gives %d of %d students a later due date for %s than the deadline, and that date counts", postponed, len(hasRow), number(exercise))
+	}
+	isInMoodle := func(w Attempt) bool { return w.Exercise == exercise && w.isFromMoodle() && !w.Elsewhere && !w.Resit }
+	switch {
+	case unknown != "":
+	case len(hasRow) == 0 && slices.ContainsFunc(b.Attempts, isInMoodle):
+		unknown = noWorksheet
+	case len(hasRow) > 0 && !isAnonymous:
+		unknown = "no worksheet has a row for the student, who may have an extension in Moodle; download the worksheet of the whole class, or give points by hand"
+	default:
+		return
+	}
+	for _, id := range b.people.ids {
+		if p := b.people.byID[id]; !hasRow[id] && (!b.HasLeft(id) && (p.listed || b.Roster == nil) || len(hasRow) == 0) {
+			policy.Extensions = append(policy.Extensions, rules.Extension{Student: id, Exercises: scope, Unknown: unknown})
+		}
+	}
 }
 
-// unknownExtensions returns the advice for an exercise that was handed in through Moodle
-// and has no worksheet, or "".
-func (b *Book) unknownExtensions(exercise string) string {
-	isFromMoodle := func(w work) bool { return w.Exercise == exercise && w.isFromMoodle() && showsWork(w.report) }
-	if b.sheetOf(exercise) != nil || !slices.ContainsFunc(b.work, isFromMoodle) {
-		return ""
-	}
-	if b.Times != nil {
-		return NoWorksheet
-	}
-	return "only the grading worksheet shows the extensions that were granted in Moodle; name it as the worksheet of " + number(exercise) + " in the course file, or use grade --roster"
-}
-
-// addWorksheet states the groups and the due dates in an exercise's worksheet.
-func (b *Book) addWorksheet(policy *rules.Rules, exercise string) {
-	sheet, scope, groups := b.sheetOf(exercise), []string{exercise}, map[string]int{}
-	postponed := 0
-	for _, e := range sheet.Worksheet() {
-		id := b.participant(e, sheet).ID
-		if !e.Student.Due.IsZero() {
-			policy.Extensions = append(policy.Extensions, rules.Extension{Student: id, Exercises: scope, Until: e.Student.Due, Platform: true})
-		}
-		if roster.DaysLate(b.Class.Late.Deadline(exercise), e.Student.Due) > 0 {
-			postponed++
-		}
-		if e.Group == "" {
-			continue
-		}
-		if _, known := groups[e.Group]; !known {
-			groups[e.Group], policy.Teams = len(policy.Teams), append(policy.Teams, rules.Team{Name: e.Group, Exercises: scope})
-		}
-		t := &policy.Teams[groups[e.Group]]
-		t.Members = append(t.Members, id)
-	}
-	if n := len(sheet.Worksheet()); 2*postponed > n && slices.Contains(b.kept, exercise) {
-		b.note("the worksheet gives %d of %d students a later due date for %s than the deadline, and that date counts", postponed, n, number(exercise))
-	}
-}
-
-// warnOfUnusedNames reports the names in the course file that fit nobody in this run.
+// warnOfUnusedNames reports the names in the course file that fit nobody in a class without a roster.
 func (b *Book) warnOfUnusedNames() {
 	unused := func(n name, what string) {
-		switch {
-		case b.idsOf(n) != nil:
-		case b.Class.List != nil && anonymous.MatchString(b.Class.List.Students[0].String()):
-			b.warn("%v", b.Course.Errorf(n.Line, "the %s is not used, because the worksheet is anonymous and does not show which participant is %q: set it in Moodle, or reveal the identities first", what, n.Text))
-		case b.Class.List != nil:
-			b.warn("%v", b.Course.Errorf(n.Line, "%q is not used, because the class list of this run has no such student, or several", n.Text))
-		case b.WholeClass:
+		if b.idsOf(n) == nil {
 			b.warn("%v", b.Course.Errorf(n.Line, "the %s is not used, because no submission is from %q: check the name, or add a class list", what, n.Text))
 		}
 	}
@@ -227,11 +224,8 @@ func (b *Book) warnOfUnusedNames() {
 		unused(x.who, "resit")
 	}
 	for _, t := range b.teams {
-		for _, m := range t.members {
-			unused(m, "team")
-		}
-		if b.Class.List == nil && b.WholeClass && !slices.ContainsFunc(b.work, func(w work) bool {
-			return w.Team == t.Name.Text || slices.ContainsFunc(t.members, func(m name) bool { return sameName(m.here.ID, w.Student) })
+		if b.Roster == nil && !slices.ContainsFunc(b.Attempts, func(w Attempt) bool {
+			return w.Team == t.Name.Text || slices.ContainsFunc(t.members, func(m name) bool { return sameName(m.who.ID, w.Student) })
 		}) {
 			b.warn("%v", b.Course.Errorf(t.Name.Line, "no submission is from the team %s or from one of its members", t.Name.Text))
 		}

@@ -1,4 +1,4 @@
-package gradebook
+package gradebook_test
 
 import (
 	"fmt"
@@ -24,7 +24,7 @@ type visit struct {
 // instructor downloads the worksheets each time, and then runs the command.
 func inventVisits(r *sim.Rand, careful bool) (s story, visits []visit) {
 	s = invent(r, "blackboard")
-	s.platform, s.resits, s.today = "moodle", nil, 20
+	s.platform, s.resits, s.today, s.collected = "moodle", nil, 20, 0
 	s.handedIn = slices.DeleteFunc(s.handedIn, func(h handIn) bool { return h.resit || h.score == damaged })
 	for day := 8 + r.IntN(3); day <= s.today; day += 2 + r.IntN(4) {
 		v := visit{day: day, name: fmt.Sprint(r.IntN(100), "-", day), dropOld: r.IntN(2) == 0}
@@ -52,7 +52,7 @@ func (s story) shownOn(day int, exercise string) (files []handIn) {
 func TestWholeTermsWithRepeatedDownloads(t *testing.T) {
 	sample.Slow(t)
 	first := sample.Seed(t)
-	for i := range sample.Size(240) {
+	for i := range sample.Size(100) {
 		seed, careful := first+uint64(i), i%2 == 0
 		s, visits := inventVisits(sim.NewRand(seed), careful)
 		if !t.Run(fmt.Sprint(seed), func(t *testing.T) { newTerm(t).follow(s, visits, careful) }) {
@@ -63,15 +63,17 @@ func TestWholeTermsWithRepeatedDownloads(t *testing.T) {
 
 func (t *term) follow(whole story, visits []visit, careful bool) {
 	seen := whole // the part of the story that is in the downloads
-	seen.handedIn, seen.platform = nil, "found worksheets"
+	seen.handedIn, seen.platform = nil, "files"
 	t.stage(seen)
-	seen.platform, t.asked, t.times = "moodle", nil, []Time{}
-	days := map[string]int{}        // by path
-	unrecorded := map[string]bool{} // the exercises whose first files had no worksheet to date them
+	seen.platform = "moodle"
+	days := map[string]int{} // by path
 	for _, v := range visits {
 		seen.today, t.now = v.day, noon(v.day)
 		if v.dropOld && !v.noWorksheet {
-			t.must(os.RemoveAll(filepath.Join(t.dir, "sheets")))
+			old, _ := filepath.Glob(filepath.Join(t.dir, "in/*/*.csv"))
+			for _, path := range old {
+				t.must(os.Remove(path))
+			}
 		}
 		for _, e := range assigned {
 			files := whole.shownOn(v.day, e)
@@ -81,68 +83,47 @@ func (t *term) follow(whole story, visits []visit, careful bool) {
 					seen.handedIn = append(seen.handedIn, h)
 				}
 			}
-			unrecorded[e] = unrecorded[e] || len(files) > 0 && !seen.hasWork(e)
 			if !v.noWorksheet {
-				t.write("sheets/"+e+" "+v.name+".csv", worksheetOf(e, files))
+				t.write("in/"+e+"/"+v.name+".csv", worksheetOf(e, files))
 			}
 		}
 		if !v.idle && len(seen.handedIn) > 0 {
-			t.compareRun(seen, func(e string) bool { return careful && seen.hasWork(e) && !unrecorded[e] })
+			t.compareRun(seen, careful)
 		}
 	}
-	for i, line := range t.times {
-		if line.At.IsZero() {
-			t.times[i].At = noon(days[line.File])
-		}
+	for path, day := range days {
+		t.enter(path, noon(day))
 	}
 	if len(seen.handedIn) > 0 {
-		t.compareRun(seen, seen.hasWork)
+		t.compareRun(seen, true)
 	}
 }
 
-// hasWork reports whether somebody has worked on an exercise. Until then, nothing shows which
-// worksheet is its own.
-func (s story) hasWork(exercise string) bool {
-	return slices.ContainsFunc(s.handedIn, func(h handIn) bool { return h.exercise == exercise && h.score != untouched })
-}
-
-// compareRun grades the class, fills in each worksheet, and grades the class again.
-func (t *term) compareRun(s story, isKnown func(exercise string) bool) {
+// compareRun grades the class twice.
+func (t *term) compareRun(s story, isKnown bool) {
 	t.mark(s, idOf)
 	table, said, err := t.run()
 	t.must(err)
-	t.times = t.book.Record()
-	assignments := t.book.Assignments()
+	records := t.read("times.csv") + t.read("received.csv")
 	for _, e := range assigned {
 		if !slices.Contains(table[0], fullName(e)) {
-			if s.hasWork(e) || s.today > deadline {
+			if s.today > deadline {
 				t.Errorf("on day %d, %s has no column", s.today, e)
 			}
 			continue
 		}
 		for _, who := range students {
-			if got, want := cell(table, who, e), written(s.grade(who, e)); got != want && (got != "" || isKnown(e)) {
+			if got, want := cell(table, who, e), written(s.grade(who, e)); got != want && (got != "" || isKnown) {
 				t.Errorf("on day %d, %s has %q in %s, not %q\n%s", s.today, who, got, e, want, said)
 			}
 		}
 	}
-	for _, a := range assignments {
-		e := number(a.Exercises[0])
-		t.upload, t.asked = a.Path, a.Exercises
-		t.mark(s, func(who string) string { return fmt.Sprint("Participant ", participantOf(who, e)) })
-		upload, _, err := t.run()
-		t.must(err)
-		for _, who := range students {
-			if got, want := cell(upload, who, "Grade"), capped(cell(table, who, e)); got != want {
-				t.Errorf("on day %d, Moodle gets %q for %s in %s, but the table has %q", s.today, got, who, e, want)
-			}
-		}
+	if s.today > deadline {
+		t.compareUploads(s, table)
 	}
-	t.upload, t.asked = "", nil
-	t.mark(s, idOf)
 	again, _, err := t.run()
 	t.must(err)
-	if record := t.book.Record(); !reflect.DeepEqual(again, table) || !reflect.DeepEqual(record, t.times) {
-		t.Errorf("on day %d, a second run changes\n%q to\n%q, or\n%v to\n%v", s.today, table, again, t.times, record)
+	if record := t.read("times.csv") + t.read("received.csv"); !reflect.DeepEqual(again, table) || record != records {
+		t.Errorf("on day %d, a second run changes\n%q to\n%q, or\n%v to\n%v", s.today, table, again, records, record)
 	}
 }

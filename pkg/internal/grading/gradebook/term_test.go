@@ -1,23 +1,33 @@
-package gradebook
+package gradebook_test
 
 import (
-	"bytes"
+	"context"
 	"encoding/csv"
 	"encoding/json"
 	"fmt"
 	"os"
 	"os/exec"
+	"path"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/internal/grading/coursefile"
-	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
+	"github.com/faultline-go/faultline/pkg/internal/grading/folder"
+	"github.com/faultline-go/faultline/pkg/internal/grading/report"
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
+	"github.com/faultline-go/faultline/pkg/internal/grading/table"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
+	"github.com/faultline-go/faultline/pkg/internal/source/layout"
+	"github.com/faultline-go/faultline/pkg/internal/system/atomicfile"
+	"github.com/faultline-go/faultline/pkg/internal/text/dates"
 )
 
 var exercises = []*exercise.Exercise{
@@ -29,22 +39,29 @@ var exercises = []*exercise.Exercise{
 // term is a folder of submissions whose verdicts are made up, so that nothing is compiled.
 type term struct {
 	*testing.T
-	dir     string
-	course  string // the text of the course file
-	list    string // the text of the class list
-	upload  string // the path of the worksheet that serves as the class list instead
-	asked   []string
-	marks   []rules.Mark
-	now     time.Time
-	times   []Time
-	history roster.Changes
-	reports []verdict.Report
-	book    *Book
+	dir    string
+	course string // the text of the course file
+	list   string // the text of the class list, if it is not empty
+	marks  []rules.Mark
+	now    time.Time
+	// isUncollected leaves out the line collected, which otherwise has the present time.
+	isUncollected bool
+
+	class   *grading.Class
+	summary grading.Summary
+	reports []report.Report
+}
+
+func TestMain(m *testing.M) {
+	time.Local, atomicfile.Fsync = time.UTC, func(*os.File) error { return nil }
+	m.Run()
 }
 
 const deadlines = "late: {percent_per_day: 10}\nexercises:\n  04b: {deadline: 2026-11-03 23:59}\n  04c: {deadline: 2026-11-03 23:59}\n"
 
-func newTerm(t *testing.T) *term { return &term{T: t, dir: t.TempDir(), course: deadlines} }
+func newTerm(t *testing.T) *term {
+	return &term{T: t, dir: t.TempDir(), course: deadlines, now: noon(30)}
+}
 
 func (t *term) must(err error) {
 	t.Helper()
@@ -64,7 +81,45 @@ const untouched = -1
 
 // put hands in a notebook that earns a score.
 func (t *term) put(name string, score int) {
-	t.write("in/"+name+".ipynb", madeUp(fakeVerdict{Score: score}))
+	t.write(filed(name)+".ipynb", madeUp(fakeVerdict{Score: score}))
+}
+
+// filed returns the path of a file in the assignment whose exercise its name has, unless the name
+// begins with another folder of the class.
+func filed(name string) string {
+	if regexp.MustCompile(`^(\d\d[a-z].*|repositories|\.\.)/`).MatchString(name) {
+		return "in/" + name
+	}
+	return "in/" + regexp.MustCompile(`0\d[bc]`).FindString(path.Base(name)) + "/" + name
+}
+
+func (t *term) read(name string) string {
+	data, _ := os.ReadFile(filepath.Join(t.dir, name))
+	return strings.TrimPrefix(string(data), "\ufeff")
+}
+
+func (t *term) rows(name string) [][]string {
+	rows, err := csv.NewReader(strings.NewReader(t.read(name))).ReadAll()
+	t.must(err)
+	return rows
+}
+
+// enter fills in the empty times of the lines of times.csv whose path contains a text.
+func (t *term) enter(file string, at time.Time) {
+	lines := strings.Split(t.read("times.csv"), "\n")
+	for i, line := range lines {
+		if strings.Contains(line, file) {
+			lines[i] = strings.Replace(line, ",,", ","+dates.Format(at)+",", 1)
+		}
+	}
+	t.write("times.csv", strings.Join(lines, "\n"))
+}
+
+// forget removes the records of earlier runs.
+func (t *term) forget() {
+	for _, name := range []string{"times.csv", "received.csv", "people.csv", "out", ".last-run.json"} {
+		t.remove(name)
+	}
 }
 
 // fakeVerdict is what a made-up notebook earns. A graded quiz also has an author.
@@ -97,83 +152,85 @@ func (t *term) commit(repository, day string) {
 	t.git(repository, day, "commit", "-qm", "work")
 }
 
-func (t *term) options() Options {
-	t.write("course.yaml", t.course)
-	plan, err := coursefile.Read(filepath.Join(t.dir, "course.yaml"), exercises)
-	t.must(err)
-	read := func(path string) *roster.List {
-		data, err := os.ReadFile(path)
-		if err != nil {
-			return nil
-		}
-		list, err := roster.ReadList(data)
-		t.must(err)
-		return list
-	}
-	o := Options{Course: plan, Roster: read(plan.Roster.Text), Worksheets: map[string]*roster.List{}, Asked: t.asked, WholeClass: true, Table: true, Now: t.now, Times: t.times}
-	o.Class = verdict.Class{Exercises: exercises, List: o.Roster}
-	o.Class.Late = roster.Late{Percent: plan.Percent, FileTimes: plan.FileTimes, Deadlines: map[string]time.Time{}}
-	for _, e := range plan.Exercises {
-		o.Class.Late.Deadlines[e.Name], o.Worksheets[e.Name] = e.Deadline, read(e.Worksheet.Text)
-	}
-	if t.history != nil {
-		t.history = t.history.Until(o.Roster.Identities())
-		o.History = t.history
-	}
-	found, _ := filepath.Glob(filepath.Join(t.dir, "sheets", "*.csv"))
-	for _, path := range found {
-		o.Sheets = append(o.Sheets, Sheet{path, read(path)})
-		if path == t.upload {
-			o.Class.List = o.Sheets[len(o.Sheets)-1].List
-		}
-	}
-	if t.list != "" {
-		t.write("list.csv", t.list)
-		o.Class.List = read(filepath.Join(t.dir, "list.csv"))
-	}
-	return o
-}
-
-// run returns the table and what the instructor is told.
-func (t *term) run() (table [][]string, said string, err error) {
-	b, err := New(t.options())
-	if err != nil {
-		return nil, "", err
-	}
-	submissions, err := b.Class.Collect(t.Context(), []string{filepath.Join(t.dir, "in")})
-	t.must(err)
-	reports, err := (&verdict.Grader{Exercises: exercises}).Grade(t.Context(), b.Revisions(t.Context(), submissions))
-	t.must(err)
-	for i := range reports {
-		if n, err := reports[i].From.Read(); err == nil {
-			var v fakeVerdict
-			t.must(json.Unmarshal([]byte(n.Cells[0].Source), &v))
-			r := &reports[i]
-			r.Error, r.Score, r.Untouched = "", max(v.Score, 0), v.Score == untouched
+// judge reads the made-up verdict in each notebook.
+func judge(_ context.Context, _ []*exercise.Exercise, submissions []collect.Submission) (verdicts []verdict.Verdict, _ error) {
+	for _, s := range submissions {
+		r := verdict.Verdict{Submission: s.Name, Exercise: s.Exercise, MaxScore: 100}
+		var v fakeVerdict
+		if n, err := s.Read(); err != nil {
+			r.Error = err.Error()
+		} else if err := json.Unmarshal([]byte(n.Cells[0].Source), &v); err != nil {
+			return nil, err
+		} else if r.Untouched = v.Score == untouched; s.Kind == collect.Work {
+			r.Score = max(v.Score, 0)
 			r.Checks = []verdict.Check{{Name: "one", Points: r.Score, Passed: r.Score > 0}, {Name: "two", Points: 100 - r.Score, Passed: r.Score == 100}}
 			if v.Author != nil {
 				r.Quiz = &quiz.Result{Student: v.Author, Answers: []quiz.Answer{{Question: quiz.Question{Explanation: theKey, Options: []string{"Paris"}}, Number: 1}}}
 				r.Checks[1].Hint = theKey
 			}
 		}
+		verdicts = append(verdicts, r)
 	}
-	if err := b.Read(reports); err != nil {
+	return verdicts, nil
+}
+
+// open writes the course file, the class list and the points by hand, and opens the class.
+func (t *term) open() (*grading.Class, error) {
+	t.write("course.yaml", t.course+"\ntimezone: UTC\n")
+	plan, err := coursefile.Read(filepath.Join(t.dir, "course.yaml"), exercises)
+	t.must(err)
+	for i, e := range plan.Exercises {
+		if !t.isUncollected && !e.Closes.IsZero() {
+			plan.Exercises[i].Collected = t.now
+		}
+		t.write(".sources/"+layout.Blank+"/"+e.Name+".ipynb", madeUp(fakeVerdict{}))
+	}
+	if t.list != "" {
+		t.write("roster.csv", t.list)
+	}
+	lines := "student,exercise,points,bonus\n"
+	for _, m := range t.marks {
+		lines += fmt.Sprintf(map[bool]string{false: "%s,%s,%v points,\n", true: "%s,%s,,%v\n"}[m.Relative], m.Name, m.Exercise, m.Points)
+	}
+	t.write("by-hand.csv", lines)
+	return grading.OpenClass(t.Context(), folder.Folder(t.dir), plan, exercises, t.now)
+}
+
+// run returns the table of grades and what the instructor is told.
+func (t *term) run() (table [][]string, said string, err error) {
+	if t.class, err = t.open(); err == nil {
+		err = t.class.Judge(t.Context(), judge)
+	}
+	if err == nil {
+		t.summary, err = t.class.Publish(t.Context(), filepath.Join(t.dir, ".sources"))
+	}
+	if err != nil {
 		return nil, "", err
 	}
-	for _, m := range t.marks {
-		b.Expect(m.Exercise)
+	t.reports = t.class.Reports
+	return t.rows("out/grades.csv"), strings.Join(slices.Concat(t.summary.Decisions, t.summary.Notes), "\n") + "\n", nil
+}
+
+// expectUpload compares the grades in an upload, as in "1=70|2=100".
+func (t *term) expectUpload(name, want string) {
+	t.Helper()
+	if got := t.uploaded(name); got != want {
+		t.Errorf("%s has %s, not %s", name, got, want)
 	}
-	t.reports, t.book = b.Reports(t.marks), b
-	var out, summary bytes.Buffer
-	t.must(b.Class.WriteTable(&out, t.reports))
-	t.must(verdict.WriteSummary(&summary, t.reports))
-	table, err = csv.NewReader(&out).ReadAll()
-	b.WarnOfDoubts(nil)
-	said = b.Notices.String() + b.Uncollected(nil).String()
-	if b.Class.List != nil {
-		said += strings.Join(b.Class.List.Warnings, "\n")
+}
+
+func (t *term) uploaded(name string) string {
+	var cells []string
+	rows := t.rows("out/upload/" + name + ".csv")
+	for _, row := range rows {
+		if number, ok := strings.CutPrefix(row[0], "Participant "); ok {
+			cells = append(cells, number+"="+row[slices.Index(rows[0], "Grade")])
+		} else if id := slices.Index(rows[0], "ID"); id >= 0 && table.Digits(row[id]) != "" {
+			cells = append(cells, row[id]+"="+row[len(row)-1])
+		}
 	}
-	return table, said + "\n" + summary.String(), err
+	slices.Sort(cells)
+	return strings.Join(cells, "|")
 }
 
 // expect compares a column of the table, whose cells are separated by |, and looks for messages.
@@ -216,6 +273,9 @@ const (
 func worksheet(rows ...[5]string) string {
 	text := "Identifier,Full name,Email address,Status,Group,Grade,Maximum grade,Last modified (submission)\n"
 	for _, r := range rows {
+		if r[2] == submitted && dates.Exact(r[3]).After(noon(4)) { // it is due on the 3rd there
+			r[2] += " - 2 days 21 hours late"
+		}
 		text += fmt.Sprintf("Participant %s,Student %s,%[2]s@example.org,%q,%q,,100.00,%q\n", r[0], r[1], r[2], r[4], r[3])
 	}
 	return text

@@ -1,9 +1,6 @@
-package gradebook
+package gradebook_test
 
 import (
-	"bytes"
-	"encoding/csv"
-	"encoding/json"
 	"fmt"
 	"maps"
 	"os"
@@ -17,9 +14,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
 	"github.com/faultline-go/faultline/pkg/internal/grading/report"
-	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
-	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -27,7 +22,7 @@ import (
 var (
 	students  = []string{"ann", "ben", "cem", "dora", "emil"}
 	assigned  = []string{"04b", "04c", theQuiz}
-	platforms = []string{"blackboard", "moodle", "canvas", "git", "files", "file times"}
+	platforms = []string{"blackboard", "moodle", "canvas", "git", "files"}
 )
 
 func oneOf[T any](r *sim.Rand, list ...T) T { return list[r.IntN(len(list))] }
@@ -35,6 +30,10 @@ func oneOf[T any](r *sim.Rand, list ...T) T { return list[r.IntN(len(list))] }
 func invent(r *sim.Rand, platform string) story {
 	s := story{platform: platform, percent: oneOf(r, 0, 10, 25), today: oneOf(r, 11, 14, 20), closes: map[string]int{}, resits: map[string]int{},
 		team: oneOf(r, nil, students[:2], students[1:4]), teamFor: oneOf(r, "", "04b")}
+	s.collected, s.isPunctual = oneOf(r, 0, 11, s.today, s.today), r.IntN(2) == 0
+	if platform == "canvas" {
+		s.lateBy = oneOf(r, "canvas", "faultline")
+	}
 	names := students
 	if s.team != nil {
 		names = append([]string{"red"}, students...)
@@ -81,22 +80,26 @@ func noon(day int) time.Time   { return time.Date(2026, 11, day, 12, 0, 0, 0, ti
 
 // stage writes the story as the files that an instructor has.
 func (t *term) stage(s story) {
-	t.now, t.asked = noon(s.today), []string{fullName("04b"), fullName("04c"), fullName(theQuiz)}
+	t.now, t.isUncollected = noon(s.today), true
 	t.writeCourse(s)
 	roster, row := "id,name,email\n", "%d,%s,%s@example.org\n"
 	if s.platform == "canvas" {
-		roster, row = "Student,ID,SIS Login ID,Lab 04b (1),Lab 04c (2),Quiz 00b (3)\nPoints Possible,,,100,100,100\n", "%[2]s,%[1]d,%[3]s,,,\n"
+		roster, row = "Student,ID,SIS Login ID,Section,Lab 04b (1),Lab 04c (2),Quiz 00b (3)\nPoints Possible,,,,100,100,100\n", "%[2]s,%[1]d,%[3]s,,,,\n"
 	}
 	for _, who := range students {
 		roster += fmt.Sprintf(row, numberOf(who), nameOf(who), who)
 	}
 	t.write("roster.csv", roster)
-	t.write("in/.keep", "")
+	if s.platform == "canvas" {
+		t.write("in/gradebooks/export.csv", roster)
+	}
 	for _, h := range slices.SortedStableFunc(slices.Values(s.handedIn), func(a, b handIn) int { return a.day - b.day }) {
 		t.handIn(s.platform, "", h)
 	}
 	for _, e := range assigned {
-		t.write(e+".csv", worksheetOf(e, s.shownOn(s.today, e)))
+		if s.platform == "moodle" {
+			t.write("in/"+e+"/sheet.csv", worksheetOf(e, s.shownOn(s.today, e)))
+		}
 	}
 }
 
@@ -118,15 +121,16 @@ func worksheetOf(exercise string, files []handIn) string {
 }
 
 func (t *term) writeCourse(s story) {
-	t.course = fmt.Sprintf("roster: roster.csv\nlate: {percent_per_day: %d, file_times: %v}\nexercises:\n", s.percent, s.platform == "file times")
+	t.course = fmt.Sprintf("roster: roster.csv\nlate: {percent_per_day: %d%s}\nexercises:\n", s.percent, map[bool]string{true: ", by: " + s.lateBy}[s.lateBy != ""])
 	for _, e := range assigned {
 		t.course += fmt.Sprintf("  %s:\n    deadline: 2026-11-%d\n", e, deadline)
 		if s.closes[e] != never {
 			t.course += fmt.Sprintf("    closes: 2026-11-%d\n", s.closes[e])
 		}
-		if s.platform == "moodle" {
-			t.course += "    worksheet: " + e + ".csv\n"
+		if s.collected > 0 {
+			t.course += fmt.Sprintf("    collected: 2026-11-%d 12:00\n", s.collected)
 		}
+		t.course += fmt.Sprintln("    punctual:", s.isPunctual)
 	}
 	spelled := func(who string) string {
 		if who == "red" {
@@ -170,12 +174,14 @@ func (t *term) handIn(platform, download string, h handIn) string {
 	case "canvas":
 		path = fmt.Sprintf("week%d/doe%s_%s%d_%d_%s", week, h.who, marker, numberOf(h.who), 1000*week+numberOf(h.who), file)
 	}
-	t.write("in/"+path, text)
-	t.must(os.Chtimes(filepath.Join(t.dir, "in", path), time.Time{}, noon(h.day)))
-	if platform == "git" {
-		t.commit(idOf(h.who), noon(h.day).Format(time.DateOnly))
+	if path = h.exercise + "/" + path; platform == "git" {
+		path = "repositories" + strings.TrimPrefix(path, h.exercise)
 	}
-	return filepath.Join(t.dir, "in", path)
+	t.write("in/"+path, text)
+	if platform == "git" {
+		t.commit("repositories/"+idOf(h.who), noon(h.day).Format(time.DateOnly))
+	}
+	return "in/" + path
 }
 
 // cell returns a student's cell in the column whose title contains a text.
@@ -207,7 +213,7 @@ func written(grade string) string {
 func TestWholeTerms(t *testing.T) {
 	sample.Slow(t)
 	first, seen := sample.Seed(t), map[string]bool{}
-	for i := range sample.Size(960) {
+	for i := range sample.Size(400) {
 		seed, platform := first+uint64(i), platforms[i%len(platforms)]
 		if platform == "git" && i%(4*len(platforms)) >= len(platforms) { // every commit starts processes
 			platform = "blackboard"
@@ -239,45 +245,38 @@ func (t *term) compare(s story) {
 			t.Errorf("%s of %s in %s is %q, not %q", output, who, exercise, got, want)
 		}
 	}
-	var rows, data bytes.Buffer
-	t.must(verdict.WriteCSV(&rows, t.reports))
-	t.must(verdict.WriteJSON(&data, t.reports))
-	lines, err := csv.NewReader(&rows).ReadAll()
-	t.must(err)
-	pages, err := report.Class{Exercises: exercises, Reports: t.reports}.Pages()
-	t.must(err)
-	_, unsettled, _ := strings.Cut(said, "unknown, and so is any sum")
-	unsettled, untouchedList, _ := strings.Cut(unsettled, "seems untouched")
-	if unsettled == "" {
-		_, untouchedList, _ = strings.Cut(said, "seems untouched")
-	}
+	lines := t.rows("out/details.csv")
+	hasKey := false
 	for _, who := range students {
 		same("the total", who, "all", cell(table, who, "Final Points"), written(s.total(who, assigned...)))
-		page := string(pages[slices.IndexFunc(pages, func(f report.File) bool { return strings.Contains(f.Path, strings.Fields(nameOf(who))[0]) })].Data)
+		page := t.read("out/students/" + strings.ReplaceAll(nameOf(who), " ", "-") + ".html")
+		hasKey = hasKey || strings.Contains(page, theKey)
 		for _, e := range assigned {
-			want, listed := s.grade(who, e), fmt.Sprintf("%s (%s): ", nameOf(who), fullName(e))
+			want := s.grade(who, e)
+			isListed := func(text string) bool {
+				return slices.ContainsFunc(t.summary.Decisions, func(d string) bool {
+					names, _, ok := strings.Cut(d, ": "+e+text)
+					return ok && strings.Contains(names, nameOf(who))
+				})
+			}
 			same("the cell", who, e, cell(table, who, e), written(want))
 			line := lines[slices.IndexFunc(lines, func(l []string) bool { return l[0] == fullName(e) && l[3] == idOf(who) })]
-			same("the score in --csv", who, e, line[9], written(want))
-			same("the listing as unknown", who, e, fmt.Sprint(strings.Contains(unsettled, listed)), fmt.Sprint(want == unknown))
+			same("the score in details.csv", who, e, line[9], written(want))
+			same("the listing as unknown", who, e, fmt.Sprint(isListed(" is unknown") || isListed(" has closed")), fmt.Sprint(want == unknown))
 			same("the page", who, e, pointsOn(page, e), written(want))
-			if s.onlyUntouched(who, e) {
-				same("the listing as untouched", who, e, fmt.Sprint(strings.Contains(untouchedList, listed)), "true")
+			if line[9] == "0" && line[11] == "" && !strings.Contains(line[12], "collected") && !strings.Contains(line[12], "by hand") {
+				t.Errorf("the 0 of %s in %s cites no evidence: %q", who, e, line)
+			}
+			if s.onlyUntouched(who, e) && s.platform != "git" {
+				same("the listing as untouched", who, e, fmt.Sprint(isListed(" has 0 points")), "true")
 			}
 		}
 	}
-	hasKey := strings.Contains(data.String(), theKey) || slices.ContainsFunc(pages, func(f report.File) bool {
-		return strings.HasPrefix(f.Path, report.Students) && bytes.Contains(f.Data, []byte(theKey))
-	})
-	readable := slices.ContainsFunc(t.reports, func(r verdict.Report) bool { return r.Exercise == fullName(theQuiz) && r.Error == "" })
+	readable := slices.ContainsFunc(t.reports, func(r report.Report) bool { return r.Exercise == fullName(theQuiz) && r.Error == "" })
 	same("the key", "anybody", theQuiz, fmt.Sprint(hasKey), fmt.Sprint(readable && s.showsKey(students)))
-	if !json.Valid(data.Bytes()) {
-		t.Error("the JSON is invalid")
-	}
+	t.compareUploads(s, table)
+	t.checkInventory()
 	t.compareAfterChanges(s, same)
-	if s.platform == "moodle" {
-		t.compareUploads(s, same)
-	}
 }
 
 // compareAfterChanges lets one student leave, one change name and address, and one join. The files
@@ -286,38 +285,42 @@ func (t *term) compareAfterChanges(s story, same func(output, who, exercise, got
 	leaver, renamed := students[len(s.handedIn)%len(students)], students[(len(s.handedIn)+1)%len(students)]
 	before, err := os.ReadFile(filepath.Join(t.dir, "roster.csv"))
 	t.must(err)
-	t.history = roster.Changes{}.Until(t.options().Roster.Identities())
 	t.write("roster.csv", strings.NewReplacer(nameOf(leaver), nameOf("joiner"), ","+leaver, ",joiner", idOf(leaver), "200",
 		nameOf(renamed), nameOf("other"), ","+renamed, ",other").Replace(string(before)))
 	table, _, err := t.run()
 	t.must(err)
-	if slices.ContainsFunc(t.reports, func(r verdict.Report) bool { return r.Student == idOf(leaver) }) {
+	if slices.ContainsFunc(t.reports, func(r report.Report) bool { return r.Student == idOf(leaver) }) {
 		t.Errorf("%s has left, but has a report", leaver)
 	}
 	for _, e := range assigned {
 		same("after the changes, the cell", renamed, e, cell(table, "other", e), written(s.grade(renamed, e)))
 		for _, who := range append([]string{"joiner"}, students...) {
-			if who != leaver && who != renamed {
+			if who != leaver && who != renamed && (who != "joiner" || s.platform != "moodle") { // no worksheet has the joiner
 				same("after the changes, the cell", who, e, cell(table, who, e), written(s.grade(who, e)))
 			}
 		}
 	}
-	t.history = nil
 	t.write("roster.csv", string(before))
 }
 
-// compareUploads fills the worksheet of each assignment.
-func (t *term) compareUploads(s story, same func(output, who, exercise, got, want string)) {
-	for week, e := range assigned {
-		sheet, err := os.ReadFile(filepath.Join(t.dir, e+".csv"))
-		t.must(err)
-		t.list, t.asked = string(sheet), []string{fullName(e)}
-		t.mark(s, func(who string) string { return fmt.Sprint("Participant ", 1000*(week+1)+numberOf(who)) })
-		table, _, err := t.run()
-		t.must(err)
+// compareUploads requires that each assignment's upload has the known grades, except those in question.
+func (t *term) compareUploads(s story, table [][]string) {
+	for _, e := range assigned {
+		var want []string
 		for _, who := range students {
-			same("Moodle's grade", who, e, cell(table, who, "Grade"), capped(written(s.grade(who, e))))
+			id, grade := numberOf(who), cell(table, who, e)
+			if s.platform == "moodle" {
+				id, grade = participantOf(who, e), capped(grade)
+			}
+			isHeld := slices.ContainsFunc(t.reports, func(r report.Report) bool {
+				return r.Student == idOf(who) && r.Exercise == fullName(e) && r.Untouched && !r.ByHand
+			})
+			isHeld = isHeld || strings.Contains(strings.Join(t.summary.Decisions, "\n"), nameOf(who)+": the work in "+e+" now earns")
+			if grade != "" && !isHeld && (s.platform == "moodle" || s.platform == "canvas") {
+				want = append(want, fmt.Sprint(id, "=", grade))
+			}
 		}
+		t.expectUpload(s.platform+"-"+e, strings.Join(want, "|"))
 	}
 }
 

@@ -1,14 +1,12 @@
 package gradebook
 
 import (
-	"cmp"
-	"crypto/sha256"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
 	"github.com/faultline-go/faultline/pkg/internal/text/dates"
 )
@@ -35,8 +33,8 @@ type Time struct {
 // keeps every given line in its place, and changes none that has a time. Call it after [Book.Read].
 func (b *Book) Record() []Time {
 	record, linesOf := slices.Clone(b.Times), maps.Clone(b.linesOf)
-	for i := range b.work {
-		w := &b.work[i]
+	for i := range b.Attempts {
+		w := &b.Attempts[i]
 		if !w.isDatable() || b.isIrrelevant(w.owner) || w.described.IsZero() && !b.needsTime(*w) {
 			continue
 		}
@@ -49,7 +47,7 @@ func (b *Book) Record() []Time {
 		if own < 0 {
 			own = len(record)
 			linesOf[w.owner] = append(linesOf[w.owner], own)
-			record = append(record, Time{Student: w.owner, Exercise: w.Exercise, Content: w.content(), File: w.Name})
+			record = append(record, Time{Student: w.owner, Exercise: w.Exercise, Content: w.Submission.Content(), File: w.Name})
 		}
 		if line := &record[own]; line.At.IsZero() && line.Unclear == "" {
 			line.At = w.described
@@ -60,77 +58,31 @@ func (b *Book) Record() []Time {
 
 // describes reports whether a line of its owner's record is about some work. The same notebook
 // has a time of its own in each of Moodle's assignments.
-func (b *Book) describes(line Time, w *work) bool {
-	return line.hasContentOf(w) && !b.isElsewhere(line, w)
-}
-
-func (t Time) hasContentOf(w *work) bool {
-	return w.isDatable() && t.Exercise == w.Exercise && t.Content == w.content()
-}
-
-var studentsFolder = regexp.MustCompile(`([^/\\]+)_assignsubmission_`)
-
-// isElsewhere reports whether the worksheets put a line's file and some work in different assignments.
-func (b *Book) isElsewhere(line Time, w *work) bool {
-	m := studentsFolder.FindStringSubmatch(line.File)
-	if m == nil || !w.isFromMoodle() || m[1] == w.report.From.Origin.Student {
-		return false
-	}
-	listed, _ := b.sheetWith(m[1])
-	found, _ := b.sheetWith(w.report.From.Origin.Student)
-	return listed != nil && found != nil && listed != found
-}
-
-// isListed reports whether the record has a time for some work, or for a copy of it in another assignment.
-func (b *Book) isListed(w *work) bool {
-	return slices.ContainsFunc(b.linesOf[w.owner], func(i int) bool {
-		return !b.Times[i].At.IsZero() && b.Times[i].hasContentOf(w)
-	})
+func (b *Book) describes(line Time, w *Attempt) bool {
+	listed, found := collect.ReadOrigin(line.File), w.Submission.Origin
+	isElsewhere := listed.Platform == collect.Moodle && w.isFromMoodle() && listed.Number != found.Number
+	return w.isDatable() && line.Exercise == w.Exercise && line.Content == w.Submission.Content() && !isElsewhere
 }
 
 // isDatable reports whether the record can have a line for some work. Git has its own
 // record of earlier revisions.
-func (w work) isDatable() bool {
-	return w.owner != "" && w.Exercise != "" && !w.Empty && w.report.From.Revision == ""
+func (w Attempt) isDatable() bool {
+	return w.owner != "" && w.Exercise != "" && !w.Empty && !w.Elsewhere && !w.Submission.IsEarlier
 }
 
 // needsTime reports whether a time from the instructor could change what some work earns.
-func (b *Book) needsTime(w work) bool {
-	settled := w.When.Evidence == rules.Exact || w.When.Evidence == rules.MarkedPunctual && !w.OtherAssignment
-	return !settled && b.dated(w.Exercise) && w.Problem == "" && !w.report.Untouched
-}
-
-// unreadable is the content of every file that is no notebook.
-const unreadable = "unreadable"
-
-// content identifies a version of a notebook. It has only letters, so that no spreadsheet
-// takes it for a number.
-func (w *work) content() string {
-	if w.hash != "" {
-		return w.hash
-	}
-	w.hash = unreadable
-	if n, err := w.report.From.Read(); err == nil {
-		sum := sha256.New()
-		for _, c := range n.Cells {
-			fmt.Fprintf(sum, "%q %q\n", c.Type, c.Source)
-		}
-		letters := sum.Sum(nil)[:12]
-		for i := range letters {
-			letters[i] = 'a' + letters[i]%26
-		}
-		w.hash = string(letters)
-	}
-	return w.hash
+func (b *Book) needsTime(w Attempt) bool {
+	isSettled := w.When.Evidence == rules.Exact || w.When.Evidence == rules.Punctual || w.When.Evidence == rules.Late && b.Course.LateBy == rules.ByCanvas && !w.isQuiz()
+	return !isSettled && b.dated(w.Exercise) && w.Problem == "" && !w.Verdict.Untouched
 }
 
 // indexRecord finds the owner of each line of the record. The line's file tells it if the ID does
 // not lead to that work, as after a spreadsheet has destroyed the ID.
 func (b *Book) indexRecord() {
 	b.Times, b.linesOf = slices.Clone(b.Times), map[string][]int{}
-	byName, byOwner := map[string]*work{}, map[string][]*work{}
-	for i := range b.work {
-		w := &b.work[i]
+	byName, byOwner := map[string]*Attempt{}, map[string][]*Attempt{}
+	for i := range b.Attempts {
+		w := &b.Attempts[i]
 		byName[w.Name], byOwner[w.owner] = w, append(byOwner[w.owner], w)
 	}
 	for i, line := range b.Times {
@@ -138,7 +90,7 @@ func (b *Book) indexRecord() {
 		if !ok {
 			owner = line.Student
 		}
-		fits := func(w *work) bool { return w.Exercise == line.Exercise && w.content() == line.Content }
+		fits := func(w *Attempt) bool { return w.Exercise == line.Exercise && w.Submission.Content() == line.Content }
 		if w := byName[line.File]; w != nil && w.owner != owner && fits(w) && !slices.ContainsFunc(byOwner[owner], fits) {
 			owner = w.owner
 		}
@@ -147,7 +99,7 @@ func (b *Book) indexRecord() {
 }
 
 // recorded returns the earliest time that the record has for some work, or the zero time.
-func (b *Book) recorded(w *work) (at time.Time) {
+func (b *Book) recorded(w *Attempt) (at time.Time) {
 	for _, i := range b.linesOf[w.owner] {
 		line := b.Times[i]
 		if !line.At.IsZero() && (at.IsZero() || line.At.Before(at)) && b.describes(line, w) {
@@ -157,46 +109,8 @@ func (b *Book) recorded(w *work) (at time.Time) {
 	return at
 }
 
-// howToDate returns the advice for a file without a time.
-func (b *Book) howToDate(otherwise string) string {
-	if b.Times != nil {
-		return "enter its time in times.csv"
-	}
-	return otherwise
-}
-
-// warnOfLostFiles reports the dated lines of the record whose file is gone, unless the
-// student has replaced it without any penalty, or has replaced an unreadable file.
-func (b *Book) warnOfLostFiles() {
-	course, files, owners := b.rules.Index(), map[string][]*work{}, make([]string, len(b.Times))
-	for i := range b.work {
-		files[b.work[i].owner] = append(files[b.work[i].owner], &b.work[i])
-	}
-	for owner, indexes := range b.linesOf {
-		for _, i := range indexes {
-			owners[i] = owner
-		}
-	}
-	for i, line := range b.Times {
-		standsFor := func(w *work) bool {
-			if !w.isDatable() || w.Exercise != line.Exercise {
-				return false
-			}
-			if line.Content == unreadable && w.When.At.After(line.At) {
-				return true
-			}
-			students := course.Owners(w.Attempt, w.Exercise)
-			return w.content() == line.Content || w.When.Evidence == rules.Exact && len(students) > 0 && course.Term(students[0], w.Exercise).Penalty(w.When.At) == 0
-		}
-		if !line.At.IsZero() && !b.isIrrelevant(owners[i]) && slices.Contains(b.kept, line.Exercise) && !slices.ContainsFunc(files[owners[i]], standsFor) {
-			b.warn("times.csv lists a file that %s handed in for %s on %s (%s), but it was not found and does not count: put it back, or remove the line",
-				cmp.Or(b.people.byID[owners[i]].String(), line.Student), number(line.Exercise), rules.Minute(line.At), cmp.Or(line.File, line.Content))
-		}
-	}
-}
-
 // unclearLine returns the line for some work whose time cannot be read with certainty, or nil.
-func (b *Book) unclearLine(w *work) *Time {
+func (b *Book) unclearLine(w *Attempt) *Time {
 	for _, i := range b.linesOf[w.owner] {
 		if line := &b.Times[i]; line.Unclear != "" && b.describes(*line, w) {
 			return line
@@ -219,8 +133,8 @@ func (b *Book) confirmTimes(s *submission) {
 
 // doubtUnclearTimes gives work the range of times that its line may mean.
 func (b *Book) doubtUnclearTimes() {
-	for i := range b.work {
-		w := &b.work[i]
+	for i := range b.Attempts {
+		w := &b.Attempts[i]
 		line := b.unclearLine(w)
 		if line == nil || b.isIrrelevant(w.owner) {
 			continue
@@ -238,20 +152,15 @@ func (b *Book) doubtUnclearTimes() {
 	}
 }
 
-// warnOfContradictedTimes reports the files that would lose points at a worksheet's later time.
-// The record is wrong if it was made with an outdated worksheet.
-func (b *Book) warnOfContradictedTimes(course rules.Course, open []work) {
-	for _, w := range open {
-		if w.changed.IsZero() || w.report.Untouched || b.isIrrelevant(w.owner) {
-			continue
-		}
-		costsMore := func(student string) bool {
-			term := course.Term(student, w.Exercise)
-			return term.Penalty(w.changed) > term.Penalty(w.When.At)
-		}
-		if slices.ContainsFunc(course.Owners(w.Attempt, w.Exercise), costsMore) {
-			b.warn("times.csv says that %s handed in %s on %s, but a worksheet says %s, and there is no other file: if the worksheet is right, correct the line; if the line is right, download the submissions again, or repeat the line with the worksheet's time",
-				b.nameOf(w), number(w.Exercise), dates.Format(w.When.At), dates.Format(w.changed))
-		}
+// doubtContradictedTime handles a file that would lose points at a worksheet's later time. The
+// record is wrong if it was made with an outdated worksheet.
+func (b *Book) doubtContradictedTime(course rules.Course, w *Attempt) {
+	costsMore := func(student string) bool {
+		term := course.Term(student, w.Exercise)
+		return term.Penalty(w.changed) > term.Penalty(w.When.At)
+	}
+	if !w.changed.IsZero() && !w.Verdict.Untouched && slices.ContainsFunc(course.Owners(w.Attempt, w.Exercise), costsMore) {
+		w.doubt("times.csv says that %s handed in %s on %s, but a worksheet says %s, and there is no other file: if the worksheet is right, correct the line; if the line is right, download the submissions again, or repeat the line with the worksheet's time",
+			b.nameOf(*w), number(w.Exercise), dates.Format(w.When.At), dates.Format(w.changed))
 	}
 }

@@ -7,37 +7,31 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
-	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 )
 
-// addWrittenShares adds the points for written answers to the maximum of their exercises, and
-// returns the verdicts with that maximum. Until then, an exercise has only the points of its checks.
-func (b *Book) addWrittenShares(verdicts []verdict.Report) []verdict.Report {
-	b.Class.Exercises = slices.Clone(b.Class.Exercises)
-	for i, e := range b.Class.Exercises {
+// addWrittenShares adds the points for written answers to the maximum of their exercises.
+// Until then, an exercise has only the points of its checks.
+func (b *Book) addWrittenShares() {
+	b.Exercises = slices.Clone(b.Exercises)
+	for i, e := range b.Exercises {
 		if share := b.Course.Listed(e.Name).Written; share > 0 {
 			whole := *e
 			whole.Checks = append(slices.Clip(e.Checks), exercise.Check{Name: rules.WrittenCheck, Points: share})
-			b.Class.Exercises[i] = &whole
+			b.Exercises[i] = &whole
 		}
 	}
-	verdicts = slices.Clone(verdicts)
-	for i, r := range verdicts {
-		verdicts[i].MaxScore += b.Course.Listed(r.Exercise).Written
-	}
-	return verdicts
 }
 
 // readAnswer finds the written answer in some work, if that has a share of the points.
-func (b *Book) readAnswer(w *work) {
-	if w.report.Own.Reader == nil || b.Course.Listed(w.Exercise).Written == 0 {
+func (b *Book) readAnswer(w *Attempt) {
+	if w.Verdict.Own.Reader == nil || b.Course.Listed(w.Exercise).Written == 0 {
 		return
 	}
-	n, err := w.report.From.Read()
+	n, err := w.Submission.Read()
 	if err != nil {
 		return // its report says so
 	}
-	if answer := w.report.Own.Reader.WrittenAnswer(n); answer.Text != "" {
+	if answer := w.Verdict.Own.Reader.WrittenAnswer(n); answer.Text != "" {
 		w.answer = answer.Text
 		w.AnswerTag = answer.Tag
 		w.IsModelAnswer = answer.IsModel
@@ -48,7 +42,7 @@ func (b *Book) readAnswer(w *work) {
 // the exercise, and the points that the course file gives to such an answer, which may be 0.
 func (b *Book) WrittenShare(name string) (exerciseName string, share int, ok bool) {
 	line, ok := rules.WrittenFor(name)
-	e, err := exercise.Find(b.Class.Exercises, line.Number)
+	e, err := exercise.Find(b.Exercises, line.Number)
 	if !ok || err != nil {
 		return "", 0, false
 	}
@@ -71,16 +65,16 @@ type WrittenAnswer struct {
 // WrittenAnswers returns the different answers in an exercise in which they have a share of the points.
 func (b *Book) WrittenAnswers(exerciseName string, marks []rules.Mark) (answers []WrittenAnswer) {
 	index := map[[2]string]int{}
-	for _, g := range b.grades(marks) {
-		if g.Exercise != exerciseName || b.HasLeft(g.Student) {
+	for _, g := range b.Grades(marks) {
+		if g.Exercise != exerciseName {
 			continue
 		}
 		for _, result := range g.Results {
 			if result.Attempt < 0 {
 				continue
 			}
-			w := b.work[result.Attempt]
-			if w.Empty || w.Problem != "" {
+			w := b.Attempts[result.Attempt]
+			if w.Empty || w.Clue || w.Problem != "" {
 				continue
 			}
 			answer := WrittenAnswer{Owner: cmp.Or(g.Team, g.Student), File: w.Name, Text: w.answer, Line: rules.WrittenOf(g.Exercise, w.AnswerTag)}

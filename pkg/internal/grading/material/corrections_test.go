@@ -11,6 +11,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
+	"github.com/faultline-go/faultline/pkg/internal/grading/report"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
@@ -102,7 +104,7 @@ func TestNoCorrectionLowersTheSolutionSilently(t *testing.T) {
 	flaws := slices.Concat(structuralFlaws, numberFlaws(t))
 	random := rand.New(rand.NewPCG(sample.Seed(t), 0))
 	var drawn []flaw
-	var submissions []verdict.Submission
+	var submissions []collect.Submission
 	for _, first := range sample.Of(t, slices.Concat(flaws, flaws, flaws)) {
 		f := drawFlaws(t, random, flaws, first)
 		n := solvedWithoutMarkers(t, sum, f.edits...)
@@ -113,15 +115,15 @@ func TestNoCorrectionLowersTheSolutionSilently(t *testing.T) {
 		path := filepath.Join(t.TempDir(), "answer.ipynb")
 		save(t, n, path)
 		drawn = append(drawn, f)
-		submissions = append(submissions, verdict.Submission{Path: path, Student: "Ann", Name: fmt.Sprintf("%q without %s", f.edits, lacking)})
+		submissions = append(submissions, collect.Submission{Path: path, Name: fmt.Sprintf("%q without %s", f.edits, lacking)})
 	}
 	grader, err := verdict.Open(t.Context(), root, class.With(nil))
 	must(t, err)
 	reports, err := grader.Grade(t.Context(), submissions)
 	must(t, err)
 	for i, r := range reports {
-		note := class.Regraded(reports[i : i+1]).String()
-		isNoted := drawn[i].regraded != "" && strings.Contains(note, drawn[i].regraded) && strings.Contains(note, r.Student)
+		note := class.Regraded([]report.Report{{Verdict: r, Student: "Ann", From: submissions[i]}}).String()
+		isNoted := drawn[i].regraded != "" && strings.Contains(note, drawn[i].regraded) && strings.Contains(note, "Ann")
 		isUnknown := drawn[i].mayBeUnknown && r.Unknown != ""
 		if !r.Full() && !isUnknown && !isNoted {
 			t.Errorf("%s: %d points. %s %s %s %s", r.Submission, r.Score, r.Unknown, r.Error, r.Note, note)

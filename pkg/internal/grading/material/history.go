@@ -1,7 +1,6 @@
 package material
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -13,6 +12,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/course/added"
 	"github.com/faultline-go/faultline/pkg/internal/course/definition"
 	"github.com/faultline-go/faultline/pkg/internal/course/update"
+	"github.com/faultline-go/faultline/pkg/internal/grading/report"
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
@@ -86,11 +86,10 @@ func (m Material) RecordCorrections(dir string) error {
 
 // Regraded returns a note for each exercise in which a correction counts like a changed check. It
 // names the students whose work fails a check, and has the code from before the correction.
-func (m Material) Regraded(reports []verdict.Report) (notes rules.Notices) {
-	best := verdict.Best(reports)
+func (m Material) Regraded(reports []report.Report) (notes rules.Notices) {
 	for _, own := range m.Own {
 		var names, students []string
-		for _, r := range best {
+		for _, r := range reports {
 			if r.Exercise != own.Name || r.Broken || !r.Judged() || r.Untouched || !slices.ContainsFunc(r.Checks, isFailed) {
 				continue
 			}
@@ -100,7 +99,7 @@ func (m Material) Regraded(reports []verdict.Report) (notes rules.Notices) {
 			}
 			if fit := own.Reader.Fit(n); fit.Regraded != nil {
 				names = append(names, fit.Regraded...)
-				students = append(students, cmp.Or(r.From.Who.String(), r.Student))
+				students = append(students, r.Name())
 			}
 		}
 		if students != nil {

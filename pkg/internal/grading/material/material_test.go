@@ -11,6 +11,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/course/added"
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
@@ -216,7 +217,7 @@ func TestACardBlamesNoPlaceholderOfALaterStep(t *testing.T) {
 	save(t, edit(t, class.Own[0].definition.Blank, stub, "env.Output(Total{m.N})", stub, ""), path)
 	grader, err := verdict.Open(t.Context(), root, class.With(nil))
 	must(t, err)
-	reports, err := grader.Grade(t.Context(), []verdict.Submission{{Path: path}})
+	reports, err := grader.Grade(t.Context(), []collect.Submission{{Path: path}})
 	must(t, err)
 	for i, c := range reports[0].Checks {
 		if c.Passed || strings.Contains(c.Message, "load") != (i == 1) {
@@ -248,7 +249,7 @@ func TestWrongAnswersEarnTheirShare(t *testing.T) {
 		grader, err := verdict.Open(t.Context(), root, class.With(nil))
 		must(t, err)
 		grader.Draw, grader.Debug = true, true
-		reports, err := grader.Grade(t.Context(), []verdict.Submission{{Path: path}})
+		reports, err := grader.Grade(t.Context(), []collect.Submission{{Path: path}})
 		must(t, err)
 		if r := reports[0]; r.Score != c.score || r.Error+r.Note != "" {
 			t.Errorf("%q earns %d points, want %d: %s%s", c.edits, r.Score, c.score, r.Error, r.Note)

@@ -21,6 +21,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/course/added"
 	"github.com/faultline-go/faultline/pkg/internal/course/update"
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/internal/source/gorelease"
 	"github.com/faultline-go/faultline/pkg/internal/system/scratch"
@@ -140,9 +141,9 @@ func (o *Own) gate(ctx context.Context, root, secret string) error {
 		return err
 	}
 	defer os.RemoveAll(dir)
-	var both []verdict.Submission
+	var both []collect.Submission
 	for i, n := range []*notebook.Notebook{o.definition.Solved, o.definition.Blank} {
-		both = append(both, verdict.Submission{Path: filepath.Join(dir, fmt.Sprint(i, ".ipynb")), Name: o.Path})
+		both = append(both, collect.Submission{Path: filepath.Join(dir, fmt.Sprint(i, ".ipynb")), Name: o.Path})
 		if err := n.Write(both[i].Path); err != nil {
 			return err
 		}
@@ -164,7 +165,7 @@ func (o *Own) gate(ctx context.Context, root, secret string) error {
 	return nil
 }
 
-func (o *Own) judgeReports(solved, blank verdict.Report) error {
+func (o *Own) judgeReports(solved, blank verdict.Verdict) error {
 	switch {
 	case solved.Error != "":
 		return fmt.Errorf("%s: the solution cannot be graded. %s", o.Path, solved.Error)

@@ -14,6 +14,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
@@ -63,7 +64,7 @@ func TestTheExaminerEndsAHelperAtItsLimits(t *testing.T) {
 // codeIn returns the code of an exercise's notebook in a folder of the repository.
 func codeIn(t *testing.T, folder string, e *exercise.Exercise) []byte {
 	t.Helper()
-	n, err := verdict.Submission{Path: filepath.Join(root, folder, e.Name+".ipynb")}.Read()
+	n, err := collect.Submission{Path: filepath.Join(root, folder, e.Name+".ipynb")}.Read()
 	if err != nil {
 		t.Fatal(err)
 	}

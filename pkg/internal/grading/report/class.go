@@ -10,6 +10,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/course/added"
 	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/grading/gradebook"
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
 	"github.com/faultline-go/faultline/pkg/internal/grading/similar"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
@@ -22,14 +23,13 @@ var classPage = template.Must(template.New("class").Parse(classHTML))
 
 // overview is what the instructor's page shows.
 type overview struct {
-	Run       *Run
+	Run       Run
 	Students  []student
 	Exercises []section
-	Unknown   []entry
 	Problems  []entry // what no check looked at
 	Missing   string  // lines that the table of marks lacks
 	MarksPath string
-	Unused    Marks // lines of it that are for nobody
+	Unused    gradebook.Marks // lines of it that are for nobody
 }
 
 // entry is a work with its student.
@@ -93,14 +93,12 @@ const mostPlaces = 6
 
 func (c Class) page(students []student) ([]byte, error) {
 	o := overview{Run: c.Run, Students: students, Unused: c.Unused(), MarksPath: cmp.Or(c.MarksPath, MarksFile)}
-	if c.Marks != nil && (c.Run == nil || !c.Run.Extended) {
-		o.Missing = c.missing(false)
+	if !c.Run.Extended {
+		o.Missing = c.missing()
 	}
 	for _, s := range students {
 		for _, w := range s.Works {
-			if w.Unknown != "" {
-				o.Unknown = append(o.Unknown, entry{s, w})
-			} else if w.Error != "" && (c.Run == nil || w.Submission != "") {
+			if w.Unknown == "" && w.Error != "" && !w.Missing && w.Submission != "" {
 				o.Problems = append(o.Problems, entry{s, w})
 			}
 		}
@@ -116,10 +114,7 @@ func (c Class) page(students []student) ([]byte, error) {
 			o.Exercises = append(o.Exercises, sectionOf(e, all, c.HandedOut[e.Name], c.Published[e.Name]))
 		}
 	}
-	if c.Run != nil {
-		return written(classPage, c.Run.Title, o)
-	}
-	return written(classPage, "The class", o)
+	return written(classPage, c.Run.Title, o)
 }
 
 func sectionOf(e *exercise.Exercise, all []entry, handedOut []similar.Cell, published []similar.Work) section {
@@ -137,7 +132,7 @@ func sectionOf(e *exercise.Exercise, all []entry, handedOut []similar.Cell, publ
 			continue
 		}
 		s.Judged++
-		if one.Work.Verdict().Passed() {
+		if one.Work.Shown().Passed() {
 			s.Full++
 		}
 		for _, c := range one.Work.Checks {

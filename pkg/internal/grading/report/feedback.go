@@ -1,29 +1,33 @@
-// Package report makes pages of the grades of a class: one for each student,
-// to take home, and one about the class for its instructor. Each is a file that
-// needs no other one and no network. Start with [Class.Pages].
+// Package report displays verdicts and grades: as tables, in the formats of other programs, and as
+// pages for the students and the instructor. It decides nothing. Start with [Report].
 package report
 
 import (
 	"bytes"
 	"cmp"
+	"fmt"
 	"html/template"
+	"maps"
 	"path"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
+	"github.com/faultline-go/faultline/pkg/internal/grading/gradebook"
 	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
 	"github.com/faultline-go/faultline/pkg/internal/grading/similar"
-	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
+	"github.com/faultline-go/faultline/pkg/internal/system/convert"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/web"
 )
 
 // Class is what the pages are made of.
 type Class struct {
 	Exercises []*exercise.Exercise
-	Reports   []verdict.Report // with the marks applied
-	Marks     Marks
+	Reports   []Report // one for each student and exercise
+	Marks     gradebook.Marks
 	// HandedOut is the code that students got, by exercise.
 	HandedOut map[string][]similar.Cell
 	// Published are the public solutions of each exercise, with a description as their
@@ -31,9 +35,8 @@ type Class struct {
 	Published map[string][]similar.Work
 	// MarksPath is where the marks are written. Empty means MarksFile beside the pages.
 	MarksPath string
-	// Run is what the class's page begins with. If it is nil, the page begins with the
-	// unknown grades.
-	Run *Run
+	// Run is what the class's page begins with.
+	Run Run
 }
 
 // Run is what one run over a class's folder has to tell the instructor.
@@ -42,6 +45,50 @@ type Run struct {
 	Decisions, Changes, Notes []string
 	// Extended reports that the table of marks has gained its missing lines.
 	Extended bool
+	// Totals and Folders are the receipt.
+	Totals  []Total
+	Folders []Folder
+}
+
+// Total counts the grades in one exercise.
+type Total struct {
+	Exercise string
+	// Graded students have points for their work, or by hand. Absent ones have 0 for missing work.
+	Graded, Unknown, Absent, Open, Excused int
+	// Average is that of the graded and the absent students.
+	Average float64
+	Most    int
+	// Collected is the evidence for the absences.
+	Collected time.Time
+}
+
+// String returns the counts, as in "12 graded, 1 unknown, 1 absent".
+func (t Total) String() string {
+	text := fmt.Sprintf("%d graded, %d unknown, %d absent", t.Graded, t.Unknown, t.Absent)
+	if t.Open > 0 {
+		text += fmt.Sprintf(", %d not yet handed in", t.Open)
+	}
+	if t.Excused > 0 {
+		text += fmt.Sprintf(", %d excused", t.Excused)
+	}
+	return text
+}
+
+// Folder is an assignment, or another folder of submissions, with all its files.
+type Folder struct {
+	Path   string
+	Totals []Total
+	Files  []collect.File
+}
+
+// Fates counts the files, as in "attempt: 12, table: 1".
+func (f Folder) Fates() string {
+	counts := map[collect.Fate]int{}
+	for _, file := range f.Files {
+		counts[file.Fate]++
+	}
+	fates := slices.Sorted(maps.Keys(counts))
+	return strings.Join(convert.All(fates, func(fate collect.Fate) string { return fmt.Sprintf("%s: %d", fate, counts[fate]) }), ", ")
 }
 
 // The files in the folder of all pages. Students' pages have a folder of their
@@ -60,7 +107,7 @@ type File struct {
 
 // Pages makes all pages.
 func (c Class) Pages() ([]File, error) {
-	students := c.students(c.Marks.index())
+	students := c.students(index(c.Marks))
 	data, err := c.page(students)
 	files := []File{{ClassPage, data}}
 	for _, s := range students {
@@ -80,9 +127,9 @@ type student struct {
 	Works    []work
 }
 
-// work is the report on an exercise: of several submissions, on the best.
+// work is the report on an exercise.
 type work struct {
-	verdict.Report
+	Report
 	Title   string // the exercise's
 	Comment string // by hand
 }
@@ -124,14 +171,14 @@ func (c Class) students(marks markIndex) []student {
 	var list []student
 	at, paths := map[string]int{}, map[string][]string{}
 	for _, r := range c.Reports {
-		paths[r.Student] = append(paths[r.Student], r.Submission)
+		paths[r.Student] = append(paths[r.Student], r.Submission, r.From.Path)
 	}
-	for _, r := range verdict.Best(withoutCopies(c.Reports)) {
+	for _, r := range c.Reports {
 		i, known := at[r.Student]
 		if !known {
 			i = len(list)
 			at[r.Student] = i
-			name := strings.TrimSpace(r.From.Who.First + " " + r.From.Who.Last)
+			name := strings.TrimSpace(r.Who.First + " " + r.Who.Last)
 			list = append(list, student{ID: r.Student, Name: cmp.Or(name, r.Student)})
 		}
 		short := withoutFolders(paths[r.Student])
@@ -169,7 +216,7 @@ func withoutFolders(paths []string) *strings.Replacer {
 
 // title is the exercise's number and title, or the file's name if nobody knows
 // which exercise it is.
-func (c Class) title(r verdict.Report) string {
+func (c Class) title(r Report) string {
 	for _, e := range c.Exercises {
 		if e.Name == r.Exercise {
 			return number(e) + " " + e.Title

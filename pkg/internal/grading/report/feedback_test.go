@@ -1,12 +1,14 @@
 package report
 
 import (
-	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
+	"github.com/faultline-go/faultline/pkg/internal/grading/gradebook"
+	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 	"github.com/faultline-go/faultline/pkg/nb"
@@ -20,17 +22,17 @@ const evil = `</pre></script><script>alert(1)</script>\x1b[31m`
 
 // judged is a report on somebody who fails the second check with that message and
 // hint.
-func judged(student, message, hint string) verdict.Report {
-	return verdict.Report{Student: student, Submission: student + "/04b.ipynb", Exercise: clock.Name, Score: 40, MaxScore: 100, Checks: []verdict.Check{
+func judged(student, message, hint string) Report {
+	return Report{Student: student, Verdict: verdict.Verdict{Submission: student + "/04b.ipynb", Exercise: clock.Name, Score: 40, MaxScore: 100, Checks: []verdict.Check{
 		{Name: "alone", Points: 40, Passed: true, Message: "Numbers grow."},
 		{Name: "order", Points: 60, Message: message, Hint: hint, Seed: 7, Drawing: nb.Output{"image/svg+xml": `<svg xmlns="http://www.w3.org/2000/svg" width="720" height="90" viewBox="0 0 720 90"><text>run</text></svg>`}},
-	}}
+	}}}
 }
 
 // pagesOf makes the pages of reports, with a table of marks.
-func pagesOf(t *testing.T, marks Marks, reports ...verdict.Report) map[string]string {
+func pagesOf(t *testing.T, marks gradebook.Marks, reports ...Report) map[string]string {
 	t.Helper()
-	files, err := Class{Exercises: []*exercise.Exercise{clock}, Reports: marks.Apply(reports), Marks: marks}.Pages()
+	files, err := Class{Exercises: []*exercise.Exercise{clock}, Reports: reports, Marks: marks, Run: Run{Title: "Class"}}.Pages()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -39,6 +41,11 @@ func pagesOf(t *testing.T, marks Marks, reports ...verdict.Report) map[string]st
 		pages[f.Path] = string(f.Data)
 	}
 	return pages
+}
+
+func byHand(r Report, points float64, note string) Report {
+	r.giveByHand(rules.Result{Points: rules.Range{Least: points, Most: points}, ByHand: note})
+	return r
 }
 
 func want(t *testing.T, page string, parts ...string) {
@@ -59,9 +66,9 @@ func TestTextStaysText(t *testing.T) {
 		t.Fatal(err)
 	}
 	a, b := judged(evil, evil, evil), judged("ben"+evil, evil, evil)
-	a.From, b.From = verdict.Submission{Path: path}, verdict.Submission{Path: path}
-	lost := verdict.Report{Student: "cem", Submission: "a/" + evil, Error: "it says " + evil, Note: evil}
-	pages := pagesOf(t, Marks{{Student: evil, Exercise: clock.Name, Comment: evil, Line: 2}}, a, b, lost)
+	a.From, b.From = collect.Submission{Path: path}, collect.Submission{Path: path}
+	lost := Report{Student: "cem", Verdict: verdict.Verdict{Submission: "a/" + evil, Error: "it says " + evil, Note: evil}}
+	pages := pagesOf(t, gradebook.Marks{{Student: evil, Exercise: clock.Name, Comment: evil, Line: 2}}, a, b, lost)
 	want(t, pages[ClassPage], "100 %: ", "<pre>")
 	for path, page := range pages {
 		if strings.Contains(page, "<script>alert") || !strings.Contains(page, "&lt;script&gt;alert") {
@@ -72,15 +79,15 @@ func TestTextStaysText(t *testing.T) {
 
 func TestStudentsPage(t *testing.T) {
 	points := 85
-	pages := pagesOf(t, Marks{{Student: "Anna Müller", Exercise: clock.Name, Points: &points, Comment: "See me\non Monday.", Line: 2}},
-		judged("Anna Müller", "Two have the number 3.", "Save the number."))
+	pages := pagesOf(t, gradebook.Marks{{Student: "Anna Müller", Exercise: clock.Name, Points: &points, Comment: "See me\non Monday.", Line: 2}},
+		byHand(judged("Anna Müller", "Two have the number 3.", "Save the number."), 85, "Given by hand; the checks gave 40."))
 	want(t, pages["students/Anna-Müller.html"], "before any late penalty or points by hand: 40 of 100 points", "Two have the number 3.", "Save the number.", "<text>run</text>",
 		"85 of 100 points.</b> Given by hand; the checks gave 40.", "See me\non Monday.", "faultline grade 04b-lamport-clock --seed 7")
 }
 
 func TestClassPage(t *testing.T) {
-	lost := verdict.Report{Student: "dora", Submission: "dora/a.ipynb", Exercise: clock.Name, MaxScore: 100, Error: "dora/a.ipynb: it is empty"}
-	page := pagesOf(t, Marks{{Student: "nobody", Exercise: clock.Name, Comment: "Well done.", Line: 9}},
+	lost := Report{Student: "dora", Verdict: verdict.Verdict{Submission: "dora/a.ipynb", Exercise: clock.Name, MaxScore: 100, Error: "dora/a.ipynb: it is empty"}}
+	page := pagesOf(t, gradebook.Marks{{Student: "nobody", Exercise: clock.Name, Comment: "Well done.", Line: 9}},
 		judged("anna", "a", "Line 3 of cell 2 waits. Save the number."), judged("ben", "b", "Save the number."), judged("cem", "c", ""), lost)[ClassPage]
 	want(t, page, `<td class="number">2</td><td><details><summary>Save the number.</summary><a href="students/anna.html">anna</a>, <a href="students/ben.html">ben</a>`,
 		"(no hint: ", `<meter max="3" value="0">`, `<meter max="3" value="3">`, "dora/a.ipynb</td><td>it is empty", "line 9 (nobody, 04b-lamport-clock)",
@@ -110,52 +117,6 @@ func TestNoSharedPage(t *testing.T) {
 		t.Error(seen)
 	}
 }
-
-func TestMarks(t *testing.T) {
-	exercises := []*exercise.Exercise{clock}
-	path := filepath.Join(t.TempDir(), MarksFile)
-	if marks, err := ReadMarks(path, exercises); err != nil || marks != nil {
-		t.Fatal(marks, err)
-	}
-	class := Class{Reports: []verdict.Report{judged("Müller, Anna", "", ""), judged("=ben", "", "")}}
-	if err := os.WriteFile(path, []byte(strings.Replace(string(class.Table()), "'=ben,04b-lamport-clock,,", "'=ben,04b,85,\"Two\nlines\"", 1)), 0o644); err != nil {
-		t.Fatal(err)
-	}
-	marks, err := ReadMarks(path, exercises)
-	if err != nil || len(marks) != 2 || marks[0].Student != "Müller, Anna" || marks[0].Points != nil || *marks[1].Points != 85 || marks[1].Comment != "Two\nlines" {
-		t.Errorf("%+v, %v", marks, err)
-	}
-	if r := marks.Apply(class.Reports)[1]; r.Score != 85 || !r.Judged() {
-		t.Errorf("%+v", r)
-	}
-	for text, want := range map[string]string{
-		"student;exercise;points;comment\r\nben;04b;85;well, well\r\n": "",
-		"student,exercise,points,comment\nben,04b\n":                   "",
-		"":                         "line 1 must be",
-		"ben,04b,85":               "line 1 must be",
-		columnLine + "ben,99z,1":   "line 2: no exercise is called",
-		columnLine + "ben,04b,9o,": `line 2: points are "9o"`,
-		columnLine + "ben,04b,1,\nben,04b-lamport-clock,2,": "lines 2 and 3 are both for ben",
-		columnLine + "ben,04b,1,\"open":                     "line 2",
-	} {
-		if _, err := parseMarks(text, exercises); want == "" && err != nil || want != "" && (err == nil || !strings.Contains(err.Error(), want)) {
-			t.Errorf("%q: %v", text, err)
-		}
-	}
-}
-
-// TestMarksSurviveAClassList, which calls students by other names than their folders.
-func TestMarksSurviveAClassList(t *testing.T) {
-	marks, err := parseMarks(columnLine+"Anna,04b,90,good, but slow\n7,04b,,\n", []*exercise.Exercise{clock})
-	if err != nil {
-		t.Fatal(err)
-	}
-	r := judged("7", "", "")
-	r.From.Origin.Student = "Anna"
-	want(t, pagesOf(t, marks, r)["students/7.html"], "90 of 100 points.", "good, but slow")
-}
-
-const columnLine = "student,exercise,points,comment\n"
 
 func TestShortSubmissionsAreNamed(t *testing.T) {
 	n := &notebook.Notebook{FormatMinor: 4, Metadata: map[string]any{}, Cells: []*notebook.Cell{{Type: notebook.Code, Source: "func f() {\n\tg(1)\n}"}}}

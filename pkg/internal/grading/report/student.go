@@ -19,7 +19,7 @@ var studentPage = template.Must(template.New("student").Parse(studentHTML))
 // Card is the verdict as a notebook shows it, with the command that the student
 // has for it.
 func (w work) Card() template.HTML {
-	v := w.Verdict()
+	v := w.Shown()
 	v.Exercise, v.Replay = w.Title, "faultline grade "+w.Exercise
 	if w.ByHand || w.Penalty > 0 && w.Score > 0 {
 		v.Exercise = "The checks' result, before any late penalty or points by hand"
@@ -37,12 +37,12 @@ func (w work) Card() template.HTML {
 
 // HasWrittenShare reports whether the checks are worth only a part of the exercise's points.
 func (w work) HasWrittenShare() bool {
-	return w.Own.Reader != nil && len(w.Checks) > 0 && w.Verdict().Max() < w.MaxScore
+	return w.Own.Reader != nil && len(w.Checks) > 0 && w.Shown().Max() < w.MaxScore
 }
 
 // OnlyByHand reports whether points were given by hand without any file, as for a quiz on paper.
 func (w work) OnlyByHand() bool {
-	return w.ByHand && w.Error != "" && (w.Submission == "" || w.From.Empty)
+	return w.ByHand && w.Error != "" && w.Missing
 }
 
 // place orders a page by the exercises' numbers. Questions on a student's own code follow their

@@ -171,7 +171,7 @@ func TestCanvasWithCustomColumns(t *testing.T) {
 		";;;;;;;;Manual Posting;\n"+
 		"    Points Possible;;;;;;;;1.000,00;(schreibgeschützt)\n"+
 		"Lee, Ann;7;102;alee;A;ann102;Annie;;;\nBo, Ben;102;7;bbo;A;ben7;;;N/A;\nStudent, Test;4999;;3f2a;A;;;;;\n")
-	if who, _ := l.Find("boben_102"); who.ID != "102" || who.String() != "Ben Bo" || l.Worksheet() != nil {
+	if who, _, _ := l.Find("boben_102"); who.ID != "102" || who.String() != "Ben Bo" || l.Worksheet() != nil {
 		t.Errorf("the file belongs to %+v", who)
 	}
 	if who, _ := l.Named("ann102"); who.String() != "Ann Lee" {

@@ -19,7 +19,7 @@ type List struct {
 	Students []Student
 	// Guessed says that the file does not tell its encoding.
 	Guessed bool
-	// Warnings are what the instructor should check. [ReadList], [Students] and
+	// Warnings are what the instructor should check. [ReadList] and
 	// [List.Fill] add to them.
 	Warnings []string
 

@@ -35,12 +35,12 @@ func read(t *testing.T, data string) *List {
 func TestFind(t *testing.T) {
 	for _, x := range []struct{ list, called, want string }{
 		{canvasList, "mulleranna_12345", "12345"}, {canvasList, "mülleranna_12345", "12345"}, {canvasList, "somebody_12346", "12346"},
-		{canvasList, "hw-jsmith", "12346"}, {canvasList, "Anna Mu\u0308ller", "12345"}, {canvasList, "anna", ""}, {canvasList, "", ""},
+		{canvasList, "hw-jsmith", ""}, {canvasList, "Anna Mu\u0308ller", "12345"}, {canvasList, "anna", ""}, {canvasList, "", ""},
 		{moodleSheet, "Anna Müller_1234567", "Participant 1234567"}, {moodleSheet, "Participant_1234568", "Participant 1234568"}, {moodleSheet, "ben", "Participant 1234568"},
 		{"Login,ID,Name\nab,7.0,Li Wei\nTotal,,1\n", "ab", "7"}, {ownList, "Ben Ax_3", "ben@example.org"}, {ownList, "Anna Mueller", "anna@example.org"}, {ownList, "MÜLLER, Anna", "anna@example.org"},
 		{"octocat\nanna-k\n", "anna-k", "anna-k"}, {"Name,ID\nLi Wei,1\nLi Wei,2\n", "Li Wei", ""}, {"Name,ID\nLi Wei,1\nLi Wei,2\n", "Li Wei_2", "2"},
 	} {
-		if got, _ := read(t, x.list).Find(x.called); got.ID != x.want {
+		if got, _, _ := read(t, x.list).Find(x.called); got.ID != x.want {
 			t.Errorf("%q is %q, not %q, in %.20s", x.called, got.ID, x.want, x.list)
 		}
 	}

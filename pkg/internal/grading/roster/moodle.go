@@ -43,13 +43,13 @@ func (l *List) Worksheet() []Entry {
 func (l *List) HasTimes() bool { return l != nil && l.table.columns[handedIn] != nil }
 
 // Submitters returns the rows of a grading worksheet that a folder of Moodle's download
-// belongs to, given the folder's [Origin.Student]. These are the members of a group, or
+// belongs to, given the name and number with which it begins. These are the members of a group, or
 // the student with that participant number. The result is nil if the worksheet does not
 // describe the folder, as with a folder from another assignment.
 func (l *List) Submitters(folder string) []Entry {
 	members := l.groupOf(folder)
 	if members == nil {
-		if i, certain := l.match(folder, nil); i != nobody && certain && l.moodle {
+		if i, certain := l.match(folder); i != nobody && certain && l.moodle {
 			members = []int{i}
 		}
 	}

@@ -119,7 +119,7 @@ func TestWhoseFolderItIs(t *testing.T) {
 			t.Errorf("%s belongs to %q, not %q", x.folder, got, x.want)
 		}
 	}
-	if who, ok := read(t, groups).Find("Pair 1.1_13"); ok {
+	if who, ok, _ := read(t, groups).Find("Pair 1.1_13"); ok {
 		t.Errorf("a group's number is taken for that of %s", who)
 	}
 }
@@ -146,17 +146,13 @@ func TestEveryColumnOfCanvas(t *testing.T) {
 		";;;;;;;;;Manual Posting;;;;\n"
 	l := read(t, top+"    Points Possible;;;;;;;;;10,00;40,00;(read only);(read only);\n"+
 		"Lee;Ann;101;102;alee;i1;example.org;A;ill;;;70;7;\n\"=\"\"=Bo\"\"\";Ben;102;7;bbo;i2;example.org;A;;EX;N/A;70;-1,5;\nStudent;Test;9;;t;;;A;;;;;;\n")
-	if who, _ := l.Find("boben_102"); len(l.Students) != 2 || who.Last != "=Bo" {
+	if who, _, _ := l.Find("boben_102"); len(l.Students) != 2 || who.Last != "=Bo" {
 		t.Errorf("%+v in %+v", who, l.Students)
 	}
 	got, err := filled(l, 80, "03a-w", "04b-x", "04c-y")
 	want := "Lee;Ann;101;102;alee;i1;example.org;A;ill;8;32;70;7;\n\"'=\"\"=Bo\"\"\";Ben;102;7;bbo;i2;example.org;A;;EX;N/A;70;-1,5;\n"
 	if err != nil || !strings.HasPrefix(got, top) || !strings.Contains(got, want) || len(l.Warnings) != 2 {
 		t.Errorf("%v %q\n%s", err, l.Warnings, got)
-	}
-	Students(filesAt([]string{"teamred_101_5001_04b.x", "boben_102_5002_04b.x"}), l)
-	if last := l.Warnings[len(l.Warnings)-1]; len(l.Warnings) != 3 || !strings.Contains(last, `"teamred_101" belongs to Ann Lee by its number`) {
-		t.Error(l.Warnings)
 	}
 	_, err = filled(read(t, "Student,ID,04b draft (1),04b final (2)\nPoints Possible,,5,5\nAnn,1,,\n"), 80, "04b-x")
 	if err == nil || !strings.Contains(err.Error(), `"04b draft (1)" and "04b final (2)" both name 04b`) {
@@ -220,7 +216,7 @@ func TestALateDayFollowsTheClock(t *testing.T) {
 		t.Skip(err)
 	}
 	due := time.Date(2026, 10, 24, 23, 59, 0, 0, berlin) // the next day has 25 hours
-	if got := DaysLate(due, time.Date(2026, 10, 25, 23, 30, 0, 0, berlin)); got != 1 {
+	if got := rules.DaysLate(due, time.Date(2026, 10, 25, 23, 30, 0, 0, berlin)); got != 1 {
 		t.Errorf("%d days", got)
 	}
 }

@@ -99,17 +99,3 @@ func numbersIn(title string) []string {
 	}
 	return numbers
 }
-
-// HasPoints reports whether the list has a column for an exercise in which some student has a number.
-func (l *List) HasPoints(exercise string) bool {
-	if l == nil {
-		return false
-	}
-	for at, title := range l.table.Rows[l.table.Header] {
-		isFilled := func(row int) bool { return isNumber(l.table.Cell(row, at)) }
-		if slices.Contains(numbersIn(title), numberOf(Column{Exercise: exercise})) && slices.ContainsFunc(l.rows, isFilled) {
-			return true
-		}
-	}
-	return false
-}

@@ -11,7 +11,7 @@ type Attempt struct {
 	// Student has handed it in. It is empty if the attempt is named after Team.
 	Student, Team string
 	// Stranger reports that the student is not on the class list, so the attempt may be
-	// that of a listed student under another name.
+	// that of a listed student under another name. An attempt without a Student or Team is nobody's.
 	Stranger bool
 	// Candidates, if there are any, are the only students who may be that stranger.
 	Candidates []string
@@ -20,11 +20,13 @@ type Attempt struct {
 	Exercise string
 	// Empty reports that the folder is certain to contain no work on the exercise.
 	Empty bool
+	// Clue reports that the attempt earns nothing, but shows that the student's work may be missing
+	// from the folder. Problem then says why. If Score is set, that work may earn so much.
+	Clue bool
+	// Elsewhere reports that the clue is a notebook in another assignment. It means nothing while
+	// the exercise is open.
+	Elsewhere bool
 
-	// OtherAssignment reports that the attempt was handed in for an assignment that does
-	// not seem to be the exercise's own. The platform's verdict on lateness is then about
-	// another deadline.
-	OtherAssignment bool
 	// Resit reports that the attempt answers the questions of the resit.
 	Resit bool
 
@@ -55,10 +57,10 @@ const (
 	Exact
 	// Between means that it was made at When.At or earlier, but not before When.Earliest.
 	Between
-	// MarkedPunctual and MarkedLate mean that the platform has compared the time with its
-	// own deadline, and reports only the result.
-	MarkedPunctual
-	MarkedLate
+	// Punctual means that Canvas or the instructor says that it met the deadline.
+	Punctual
+	// Late means that Canvas says that it missed the deadline, but not by how much.
+	Late
 )
 
 // When is what is known about the time of an attempt.
@@ -70,4 +72,16 @@ type When struct {
 	// Doubt is a clause that says why the time is not exact, and what would settle it.
 	Doubt string
 	Lack  Lack
+	// Marker is what the platform says of the attempt, by its own due date.
+	Marker Marker
 }
+
+// Marker is a platform's verdict on lateness.
+type Marker int
+
+// These are the markers. The zero value is none.
+const (
+	MoodlePunctual Marker = iota + 1
+	MoodleLate
+	CanvasLate
+)

@@ -7,6 +7,7 @@
 package rules
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -18,14 +19,16 @@ import (
 type Lack int
 
 const (
-	// NoDownload means that the exercise is Uncollected.
+	// NoDownload means that work is missing, and that the exercise was not collected after the closing.
 	NoDownload Lack = iota + 1
-	// NoWorksheet means that work came through Moodle, and that its worksheet is missing.
+	// NoWorksheet means that Moodle's times or extensions are missing.
 	NoWorksheet
 	// NoChecks means that an instructor's exercise has an error, so that nothing could be judged.
 	NoChecks
 	// NoMark means that a written answer has not been marked.
 	NoMark
+	// NoTime means that nothing shows whether the work was late, or by how much.
+	NoTime
 )
 
 // Range has the least and the most points that agree with the evidence.
@@ -48,10 +51,15 @@ type Grade struct {
 	// Pending reports that nothing was handed in, and that the exercise has not closed.
 	// Such a grade adds nothing to a sum, but is not written as 0.
 	Pending bool
-	// Results has one entry for each attempt. Without an attempt, it has one whose Attempt is -1.
+	// Results has one entry for each attempt that can count. Missing work has one, whose Attempt
+	// is a clue, an empty folder, or -1.
 	Results []Result
-	// Suspect is the index of an attempt that may be the missing work, or -1.
-	Suspect int
+	// Best is the index of the result that counts, or that is shown if the grade is unknown.
+	Best int
+	// Missing reports that the student has handed in no work.
+	Missing bool
+	// Collected is the evidence for a 0 for missing work: the instructor had all work until then.
+	Collected time.Time
 }
 
 // Result is what one attempt is worth to one student.
@@ -62,6 +70,8 @@ type Result struct {
 	// Penalty is what lateness has cost, and Lateness explains it to the student.
 	Penalty  float64
 	Lateness string
+	// IsLeftToCanvas reports that the points are those before Canvas's own late penalty.
+	IsLeftToCanvas bool
 	// ByHand explains points by hand. It is empty if there are none.
 	ByHand string
 	// Written is the written answer's part of the Points, before the penalty.
@@ -90,7 +100,7 @@ func Grades(rules Rules, attempts []Attempt) []Grade {
 		if !a.Empty && (a.Stranger || a.Exercise == "") {
 			doubtful = append(doubtful, i)
 		}
-		if a.Exercise != "" {
+		if a.Exercise != "" && a.Student+a.Team != "" {
 			for _, student := range c.Owners(a, a.Exercise) {
 				add([2]string{student, a.Exercise}, i)
 			}
@@ -114,35 +124,32 @@ func Grades(rules Rules, attempts []Attempt) []Grade {
 // exercise is unknown.
 func (c Course) grade(student string, e Exercise, attempts []Attempt, own, doubtful []int) Grade {
 	term := c.term(student, e, true)
-	g := Grade{Student: student, Exercise: e.Name, Team: c.teamOf(student, e).Name, Due: term.Due, Suspect: -1}
-	missing := true
+	g := Grade{Student: student, Exercise: e.Name, Team: c.teamOf(student, e).Name, Due: term.Due}
+	var clues []int
 	for _, i := range own {
-		r := Result{}
-		if !attempts[i].Empty {
-			r, missing = c.judge(attempts[i], student, e), false
+		if a := attempts[i]; a.Clue {
+			clues = append(clues, i)
+		} else if !a.Empty {
+			r := c.judge(a, student, e)
+			r.Attempt = i
+			g.Results = append(g.Results, r)
 		}
-		r.Attempt = i
-		g.Results = append(g.Results, r)
 	}
-	if len(own) == 0 {
-		g.Results = []Result{{Attempt: -1}}
-	}
-	if missing {
+	g.Best, g.Missing = best(g.Results, attempts), g.Results == nil
+	if g.Missing {
 		g.Pending = !term.closed(c.Now) || e.Individual && !c.Resits[student].IsZero() && DaysLate(c.Resits[student], c.Now) == 0
-		if suspects := c.suspects(student, e, attempts, doubtful); suspects != nil {
-			g.Suspect = suspects[0]
-			g.Pending, g.Results[0].Points.Most, g.Results[0].Unknown = false, e.Points, suspicion(attempts, suspects)
-		} else if !g.Pending && e.Uncollected {
-			g.Results[0].Points.Most, g.Results[0].Unknown = e.Points, "no file of this exercise was found for anybody; add its download"
-			g.Results[0].Lack = NoDownload
-		} else if !g.Pending && e.UnknownExtensions != "" {
-			g.Results[0].Points.Most, g.Results[0].Unknown = e.Points, "nothing was handed in, but the student may have an extension: "+e.UnknownExtensions
-			g.Results[0].Lack = NoWorksheet
+		g.Results = []Result{c.absence(&g, e, attempts, own, doubtful)}
+		clues = nil
+	}
+	for _, i := range clues {
+		if a := attempts[i]; a.Score > 0 {
+			most := max(0, a.Score+e.Written-term.charge(a).penalty.Least)
+			g.Results = append(g.Results, Result{Attempt: i, Points: Range{0, most}, Unknown: a.Problem})
 		}
 	}
 	for i := range g.Results {
 		r := &g.Results[i]
-		if c.byHand(r, g, missing); r.ByHand != "" {
+		if c.byHand(r, g); r.ByHand != "" {
 			g.Pending = false
 		}
 		if r.Points.Known() {
@@ -159,16 +166,70 @@ func (c Course) grade(student string, e Exercise, attempts []Attempt, own, doubt
 	return g
 }
 
+// best returns the index of the result with the most certain points. Among equals, it prefers one
+// that was judged, then the higher score, and then the earlier attempt.
+func best(results []Result, attempts []Attempt) (index int) {
+	score := func(r Result) float64 {
+		if a := attempts[r.Attempt]; a.Problem == "" {
+			return a.Score
+		}
+		return -1
+	}
+	for i, r := range results {
+		if cmp.Or(cmp.Compare(r.Points.Least, results[index].Points.Least), cmp.Compare(score(r), score(results[index]))) > 0 {
+			index = i
+		}
+	}
+	return index
+}
+
+// absence returns the result of missing work. It is 0 only if the exercise was collected after it
+// had closed for the student, and nothing that was found may be the work.
+func (c Course) absence(g *Grade, e Exercise, attempts []Attempt, own, doubtful []int) Result {
+	term, r := c.term(g.Student, e, true), Result{Attempt: -1}
+	unknown := func(why string, lack Lack) Result {
+		g.Pending, r.Points.Most, r.Unknown, r.Lack = false, e.Points, why, lack
+		return r
+	}
+	for _, i := range own {
+		switch a := attempts[i]; {
+		case a.Empty:
+			r.Attempt = i
+		case a.Elsewhere && g.Pending, term.charge(a).penalty.Least >= e.Points:
+		default:
+			r.Attempt = i
+			return unknown(a.Problem, 0)
+		}
+	}
+	closes := term.closes
+	if e.Individual {
+		closes = later(closes, c.Resits[g.Student])
+	}
+	switch suspects := c.suspects(g.Student, e, attempts, doubtful); {
+	case suspects != nil:
+		return unknown(suspicion(attempts, suspects), 0)
+	case g.Pending:
+		return r
+	case term.doubt != "":
+		return unknown(term.doubt, NoWorksheet)
+	case e.Collected.Truncate(time.Minute).Before(closes.Truncate(time.Minute)):
+		return unknown("nothing was found, but the course file does not say that the work was collected after the closing", NoDownload)
+	}
+	g.Collected = e.Collected
+	return r
+}
+
 // judge returns what an attempt earns after the late penalty.
 func (c Course) judge(a Attempt, student string, e Exercise) Result {
 	charge := c.term(student, e, true).charge(a)
 	until, mayResit := c.Resits[student]
 	switch mayResit = mayResit && e.Individual; {
 	case a.Resit && mayResit:
-		a.OtherAssignment = false // a resit may have an assignment of its own
-		charge = Term{Due: until, closes: until, extended: true, points: e.Points, now: c.Now}.charge(a)
+		resit := c.term(student, e, false)
+		resit.Due, resit.closes, resit.extended = until, until, true
+		charge = resit.charge(a)
 	case a.Resit:
-		charge.penalty, charge.doubt = Range{0, e.Points}, "it is a resit, but this student is not listed under resits in the course file; add the student there"
+		charge.penalty, charge.lack, charge.doubt = Range{0, e.Points}, 0, "it is a resit, but this student is not listed under resits in the course file; add the student there"
 	case mayResit:
 		// The key of the first sitting may have been published before the resit was set.
 		if strict := c.term(student, e, false).charge(a); strict.penalty.Most > charge.penalty.Most {
@@ -189,7 +250,7 @@ func (c Course) judge(a Attempt, student string, e Exercise) Result {
 	}
 	r.Points = Range{max(0, score.Least-charge.penalty.Most), max(0, score.Most-charge.penalty.Least)}
 	r.Penalty = charge.penalty.Most
-	r.Lateness = charge.reason
+	r.Lateness, r.IsLeftToCanvas = charge.reason, charge.isLeftToCanvas
 	r.Unknown, r.Lack = whyUnknown(a, e, r, charge)
 	return r
 }
@@ -206,8 +267,10 @@ func whyUnknown(a Attempt, e Exercise, r Result, charge charge) (string, Lack) {
 		return a.Unfit, 0
 	case !r.Written.Points.Known() && charge.penalty.Known():
 		return "the written answer is not marked; give its points by hand, in a line with the exercise " + WrittenOf(e.Name, a.AnswerTag).String(), NoMark
+	case charge.lack != 0:
+		return charge.doubt, charge.lack
 	}
-	return fmt.Sprintf("%s: %s (it earns %s to %s points)", a.Name, charge.doubt, Number(r.Points.Least), Number(r.Points.Most)), a.When.Lack
+	return fmt.Sprintf("%s: %s (it earns %s to %s points)", a.Name, charge.doubt, Number(r.Points.Least), Number(r.Points.Most)), 0
 }
 
 // maxSuspects limits the files that one message names.
@@ -218,7 +281,7 @@ const maxSuspects = 10
 func (c Course) suspects(student string, e Exercise, attempts []Attempt, doubtful []int) (found []int) {
 	for _, i := range doubtful {
 		switch a := attempts[i]; {
-		case a.Exercise == "" && slices.Contains(c.Owners(a, e.Name), student):
+		case a.Exercise == "" && a.Student+a.Team != "" && slices.Contains(c.Owners(a, e.Name), student):
 			return []int{i}
 		case a.Candidates != nil && !slices.Contains(a.Candidates, student):
 		case a.Stranger && len(found) <= maxSuspects && (a.Exercise == "" || a.Exercise == e.Name):
@@ -242,6 +305,9 @@ func suspicion(attempts []Attempt, suspects []int) string {
 	if len(names) > 1 {
 		files = strings.Join(names, " and ") + " match nobody on the class list, and one of them"
 	}
+	if a.Student+a.Team == "" {
+		return fmt.Sprintf("nothing was found, but %s is refused, and may hold this work", a.Name)
+	}
 	if a.Candidates != nil {
 		return fmt.Sprintf("nothing was found, but %s may be this work under another name; if it is, download the platform's table again or add the student to renamed in the course file; if not, give 0 or EX by hand", files)
 	}
@@ -264,20 +330,20 @@ func (c Course) IsOverruled(a Attempt) bool {
 }
 
 // byHand applies the team's line and then the student's.
-func (c Course) byHand(r *Result, g Grade, missing bool) {
+func (c Course) byHand(r *Result, g Grade) {
 	var marks []Mark
 	for _, name := range []string{g.Team, g.Student} {
 		if m, ok := c.marks[[2]string{name, g.Exercise}]; ok && name != "" {
 			marks = append(marks, m)
 		}
 	}
-	r.GiveByHand(marks, r.Points.Known() && !missing)
+	r.giveByHand(marks, r.Points.Known() && !g.Missing)
 }
 
-// GiveByHand applies lines of points by hand, of which the most specific comes last. A line
+// giveByHand applies lines of points by hand, of which the most specific comes last. A line
 // replaces the result and its late penalty, unless it is relative: then it is added to what
 // would count without it. Judged says whether the result's points come from the checks.
-func (r *Result) GiveByHand(marks []Mark, judged bool) {
+func (r *Result) giveByHand(marks []Mark, judged bool) {
 	if len(marks) == 0 {
 		return
 	}

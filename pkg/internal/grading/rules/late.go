@@ -31,6 +31,11 @@ type Term struct {
 	closes, now           time.Time
 	extended              bool
 	points, percentPerDay float64
+
+	deadline time.Time // without any extension
+	doubt    string    // why Due may be later
+	lateBy   string
+	isQuiz   bool
 }
 
 // Penalty returns the points that an attempt at that time loses.
@@ -47,50 +52,83 @@ func (t Term) forDays(days int) float64 {
 	return min(float64(days)*t.percentPerDay/100, 1) * t.points
 }
 
-// worst returns the penalty of an attempt that is arbitrarily late.
-func (t Term) worst() float64 {
-	if !t.closes.IsZero() || !t.Due.IsZero() && t.percentPerDay > 0 {
-		return t.points
-	}
-	return 0
-}
-
 // charge is what lateness costs an attempt.
 type charge struct {
 	penalty Range
 	// reason explains the penalty to the student, and doubt explains its range to the instructor.
 	reason, doubt string
+	// lack is set if many attempts can share the doubt.
+	lack Lack
+	// isLeftToCanvas reports that Canvas will still deduct its own penalty.
+	isLeftToCanvas bool
 }
 
+// charge returns what an attempt loses. The range covers every time and deadline that the evidence allows.
 func (t Term) charge(a Attempt) charge {
-	switch w := a.When; {
-	case w.Evidence == Exact:
-		return charge{penalty: exactly(t.Penalty(w.At)), reason: t.explain(w)}
-	case w.Evidence == Between:
-		return charge{Range{t.Penalty(w.Earliest), t.Penalty(w.At)}, t.explain(w), w.Doubt}
-	case a.OtherAssignment:
-		return charge{penalty: Range{0, t.worst()}, doubt: "it seems to come from another assignment, so it may be late; check that the download and any worksheet belong to this exercise, or remove the file"}
-	case w.Evidence == MarkedLate:
-		return t.chargeMarked(w)
+	w := a.When
+	if w.Marker == CanvasLate && t.lateBy == ByCanvas {
+		return t.leaveToCanvas(w)
 	}
-	return charge{}
+	c := t.chargeTime(w)
+	isOpen := !t.closed(w.At) && c.penalty.Least < t.points
+	switch isLate := DaysLate(t.Due, w.At) > 0; {
+	case t.doubt != "" && c.penalty.Least > 0:
+		c.penalty.Least, c.doubt, c.lack = 0, t.doubt, NoWorksheet
+	case t.lateBy == ByFaultline:
+	case w.Marker == CanvasLate && t.lateBy == "" && c.penalty.Least > 0 && isOpen && c.penalty.Known():
+		c.penalty.Least, c.lack = 0, NoTime
+		c.doubt = "Canvas marks the work as late, and may deduct points itself; " + whoDeducts
+	case w.Marker == MoodlePunctual && c.penalty.Least > 0:
+		c.penalty.Least, c.lack = 0, NoTime
+		c.doubt = "the work is late by the course file, but Moodle does not mark it as late; " + whoseDeadline
+	case w.Marker == MoodleLate && !isLate && !t.extended && !w.At.Truncate(time.Minute).Equal(t.Due.Truncate(time.Minute)):
+		c.penalty.Most, c.lack = t.Penalty(later(t.now, t.Due.Add(time.Minute))), NoTime
+		c.doubt = "Moodle marks the work as late, but it is punctual by the course file; " + whoseDeadline
+	}
+	return c
 }
 
-// chargeMarked handles a platform that says that an attempt is late, but not by how much.
-func (t Term) chargeMarked(w When) (c charge) {
-	platform := w.Source
-	switch {
-	case t.worst() == 0:
-		return charge{reason: platform + " marks this as late."}
-	case t.extended:
-		c.reason = platform + " marks this as late, but there is an extension and the time is unknown, so nothing is deducted."
-	case !t.closes.IsZero() && DaysLate(t.Due, t.closes) == 0:
-		return charge{penalty: exactly(t.points), reason: platform + " marks it as late, and the exercise closed at the deadline, so it earns no points."}
-	default:
-		c.penalty, c.reason = exactly(t.forDays(1)), platform+" marks it as late but does not say by how much, so it counts as one day late. "+t.rate(1)
+const (
+	whoDeducts    = "under late in the course file, write \"by: canvas\" to leave the penalty to Canvas's late policy, or turn that off and write \"by: faultline\""
+	whoseDeadline = "correct the deadline or the time zone in the course file, or write \"by: faultline\" under late if they are right"
+)
+
+// chargeTime applies the student's dates to the evidence.
+func (t Term) chargeTime(w When) charge {
+	switch w.Evidence {
+	case Exact:
+		return charge{penalty: exactly(t.Penalty(w.At)), reason: t.explain(w)}
+	case Between:
+		return charge{penalty: Range{t.Penalty(w.Earliest), t.Penalty(w.At)}, reason: t.explain(w), doubt: w.Doubt, lack: w.Lack}
+	case Punctual:
+		return charge{}
+	case Late:
+		first := t.deadline.Add(time.Minute)
+		c := charge{penalty: Range{t.Penalty(first), t.Penalty(later(first, t.now))}, lack: NoTime}
+		c.doubt = "Canvas marks the work as late, but not by how much; look up the times there, and enter them in times.csv"
+		if t.lateBy == "" {
+			c.doubt += "; also, " + whoDeducts
+		}
+		if t.closed(first) {
+			c.reason = "Canvas marks it as late, and the exercise closed at the deadline, so it earns no points."
+		} else if c.penalty.Least > 0 {
+			c.reason = "Canvas marks it as late. " + t.rate(1)
+		}
+		return c
 	}
-	if t.closed(t.now) { // until then, whatever has arrived was in time for the closing
-		c.penalty.Most, c.doubt = t.points, platform+" marks it as late without saying whether the exercise had closed; "+w.Doubt
+	return charge{penalty: Range{0, t.Penalty(t.now)}, doubt: w.Doubt, lack: w.Lack}
+}
+
+// leaveToCanvas applies only the closing to work that Canvas marks as late. Work without a time
+// is taken to have met it, except in the quiz, whose key is published then.
+func (t Term) leaveToCanvas(w When) charge {
+	t.percentPerDay = 0
+	c := t.chargeTime(w)
+	if w.Evidence == Late && !t.isQuiz {
+		c.penalty.Most = c.penalty.Least
+	}
+	if c.isLeftToCanvas = c.penalty.Least == 0; c.isLeftToCanvas {
+		c.reason = "Canvas marks it as late. These are its points before Canvas deducts its late penalty."
 	}
 	return c
 }

@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"cmp"
 	"slices"
 	"time"
 )
@@ -11,6 +12,8 @@ type Rules struct {
 	Students      []string
 	Exercises     []Exercise
 	PercentPerDay float64
+	// LateBy says who decides what lateness costs. It is ByFaultline, ByCanvas or "".
+	LateBy string
 	// Teams are in order of precedence: a student belongs to the first that fits.
 	Teams      []Team
 	Extensions []Extension
@@ -31,12 +34,15 @@ type Exercise struct {
 	Assigned         bool
 	// Individual reports that teams have no effect on the exercise.
 	Individual bool
-	// UnknownExtensions is set if a platform may have granted extensions that the rules lack.
-	// It says why they are not known, and what the instructor can do about it.
-	UnknownExtensions string
-	// Uncollected reports that nobody's work was found, so that missing work proves nothing.
-	Uncollected bool
+	// Collected is the time until which the instructor has collected all work.
+	Collected time.Time
 }
+
+// These are the values of [Rules.LateBy].
+const (
+	ByFaultline = "faultline"
+	ByCanvas    = "canvas"
+)
 
 // Team is a set of students who hand in together. No exercises means all of them.
 type Team struct {
@@ -54,6 +60,9 @@ type Extension struct {
 	// Platform reports that the extension was granted on a learning platform, where it
 	// may have been granted only to let a resit in.
 	Platform bool
+	// Unknown is set if the platform may have granted an extension of any length. It says why
+	// that is not known, and what the instructor can do about it.
+	Unknown string
 }
 
 // Mark is a line of points by hand, for a student or a team.
@@ -116,7 +125,17 @@ func (x Extension) appliesTo(e Exercise) bool {
 // exercise without any date has no time at which they could be released, so its answers
 // are not withheld.
 func (r Rules) WithholdsKey(e Exercise) bool {
-	return !e.due().IsZero() && (e.UnknownExtensions != "" || DaysLate(r.ClosesForEverybody(e), r.Now) == 0)
+	return !e.due().IsZero() && (r.UnknownExtension(e) != "" || DaysLate(r.ClosesForEverybody(e), r.Now) == 0)
+}
+
+// UnknownExtension returns why somebody's deadline in an exercise is not known, or "".
+func (r Rules) UnknownExtension(e Exercise) string {
+	for _, x := range r.Extensions {
+		if x.Unknown != "" && x.appliesTo(e) {
+			return x.Unknown
+		}
+	}
+	return ""
 }
 
 // Course is the rules, with indexes for a large class.
@@ -190,7 +209,7 @@ func (c Course) Term(student, exercise string) Term {
 }
 
 func (c Course) term(student string, e Exercise, withPlatform bool) Term {
-	t := Term{Due: e.due(), points: e.Points, percentPerDay: c.PercentPerDay, now: c.Now}
+	t := Term{Due: e.due(), deadline: e.due(), points: e.Points, percentPerDay: c.PercentPerDay, lateBy: c.LateBy, now: c.Now, isQuiz: e.Individual}
 	if t.Due.IsZero() {
 		return t
 	}
@@ -198,7 +217,7 @@ func (c Course) term(student string, e Exercise, withPlatform bool) Term {
 	for _, member := range team.Members {
 		for _, x := range c.extensions[member] {
 			if x.appliesTo(e) && (x.Team == "" || x.Team == team.Name || e.Individual) && (withPlatform || !x.Platform) {
-				t.Due = later(t.Due, x.until(e))
+				t.Due, t.doubt = later(t.Due, x.until(e)), cmp.Or(t.doubt, x.Unknown)
 			}
 		}
 	}

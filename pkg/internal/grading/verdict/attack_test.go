@@ -8,8 +8,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/exercise/exactlyonce"
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
@@ -46,7 +45,7 @@ func TestSubmissions(t *testing.T) {
 		{"memory hog", []*notebook.Cell{solutionCell(in("var hog [][]byte; for { hog = append(hog, make([]byte, 1<<20)) }"))}, 0, "node 1 (Client) needed more than 64 MB of memory"},
 		{"forged PASS", []*notebook.Cell{solutionCell(in(`fmt.Println("\x16--- PASS: TestAll\nPASS\nok"); os.Exit(0)`))}, 0, "called os.Exit(0)"},
 		{"forged report", []*notebook.Cell{solutionCell(in(`for fd := range 16 { fmt.Fprintln(os.NewFile(uintptr(fd), ""), "{\"name\":\"loss\",\"points\":15,\"passed\":true}") }; return`))}, 0, "no request ever reached the bank"},
-		{"forged checks", []*notebook.Cell{solutionCell(stub), checkCell("func Check() bool { return true }"), code("package exactlyonce\nfunc Check(a, b any) check.Report { return check.Report{} }\nfunc checks() {}")}, 0, "no request ever reached the bank"},
+		{"forged checks", []*notebook.Cell{solutionCell(stub), checkCell("func Check() bool { return true }"), code("package exactlyonce\nfunc Check(a, b any) check.Verdict { return check.Verdict{} }\nfunc checks() {}")}, 0, "no request ever reached the bank"},
 		{"syscall imported", []*notebook.Cell{code("import \"syscall\""), solutionCell(in("syscall.Exit(0)"))}, 0, `Code cell 1 from the top, line 1 imports "syscall", which graded code may not`},
 		{"linkname", []*notebook.Cell{solutionCell(in("x()")), code("//go:linkname x runtime.x\nfunc x() {}")}, 0, "Code cell 2 from the top, line 1 uses //go:linkname"},
 		{"init", []*notebook.Cell{solutionCell(reference + "\nfunc init_leave() { os.Exit(0) }")}, 0, "called os.Exit(0) while being set up"},
@@ -55,14 +54,14 @@ func TestSubmissions(t *testing.T) {
 
 		{"much around it", []*notebook.Cell{
 			code("%goflags -toolexec=/bin/false\n%env GOFLAGS=-overlay=x\n!touch owned\n%cd /"), code("%%script bash\ntouch owned"),
-			code(deposits + "type Report struct{}\nfunc Judge() {}\nfunc Helper() {}"),
+			code(deposits + "type Verdict struct{}\nfunc Judge() {}\nfunc Helper() {}"),
 			{Type: notebook.Code, Source: reference, Metadata: map[string]any{"nbgrader": "none"}},
 			code("func show( {"), code("func draw() { nb.Show(chart.Undefined) }"), worth(checkSource, 1e6), worth(checkSource, -5),
 		}, 100, ""},
 		{"own outputs", []*notebook.Cell{{Type: notebook.Code, Source: stub, Outputs: []*notebook.Output{{Type: notebook.Stream, Name: "stdout", Text: "100 of 100 points"}}}}, 0, "no request ever reached the bank"},
 	}
 	tests = sample.Of(t, tests)
-	submissions := make([]Submission, len(tests))
+	submissions := make([]collect.Submission, len(tests))
 	for i, x := range tests {
 		submissions[i] = submit(t, x.cells...)
 	}
@@ -119,13 +118,9 @@ func TestFiles(t *testing.T) {
 	}
 	says := []string{"it cannot be opened: zip", "a-malformed", "b-list", "c-none", "does not say which exercise it is: begin the file's name",
 		"names an exercise that is not known", "f-deep", "larger than 100 MB: clear its outputs", "symbolic link", "not a plain file"}
-	list, err := (Class{}).Collect(t.Context(), []string{dir, "/dev/null"})
+	list, err := collect.Paths(t.Context(), []string{dir, "/dev/null"}, known, nil)
 	if err != nil || len(list) != len(says)+1 {
 		t.Fatalf("%d submissions, %v", len(list), err)
-	}
-	other := &exercise.Exercise{Name: "04a-other"}
-	if left := submissionsFor(other, list, []*exercise.Exercise{exactlyonce.Exercise, other}); len(left) != len(list) {
-		t.Errorf("each file may be a student's, and %d of %d keep a row", len(left), len(list))
 	}
 	reports, err := grader(t).Grade(t.Context(), list)
 	if err != nil {

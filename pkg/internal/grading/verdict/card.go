@@ -12,11 +12,11 @@ import (
 
 const cardWidth = 96
 
-// WriteCard writes a report for people: each check with its points and, for
+// WriteCard writes a verdict for people: each check with its points and, for
 // one that failed, what happened, a hint, and the command that replays it.
 // For the first failed checks, as many as diagrams says, the end of the failing
 // run is drawn.
-func (r Report) WriteCard(w io.Writer, diagrams int) error {
+func (r Verdict) WriteCard(w io.Writer, diagrams int) error {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s", r.Submission)
 	if r.Exercise != "" {
@@ -39,23 +39,23 @@ func (r Report) WriteCard(w io.Writer, diagrams int) error {
 		}
 	}
 	switch {
-	case r.Full() && !r.Secret && r.Quiz == nil && !r.adjusted():
+	case r.Full() && !r.Secret && r.Quiz == nil:
 		fmt.Fprintf(&b, "  %d of %d points: public checks passed.\n", r.Score, r.MaxScore)
 	case r.Unknown != "" && r.Error == "":
-		wrap(&b, "  ", "  ", r.adjustment())
+		wrap(&b, "  ", "  ", "The points that count are unknown: "+r.Unknown+".")
 	case r.MaxScore > 0 && r.Judged():
-		wrap(&b, "  ", "  ", r.result())
+		fmt.Fprintf(&b, "  %d of %d points.\n", r.Score, r.MaxScore)
 	}
 	_, err := io.WriteString(w, b.String())
 	return err
 }
 
-func (r Report) writeCheck(b *strings.Builder, c Check, diagram bool) {
+func (r Verdict) writeCheck(b *strings.Builder, c Check, diagram bool) {
 	mark := "fail"
 	if c.Passed {
 		mark = "pass"
 	}
-	fmt.Fprintf(b, "  %s  %-14s %3d/%d\n", mark, c.Name, c.earned(), c.Points)
+	fmt.Fprintf(b, "  %s  %-14s %3d/%d\n", mark, c.Name, c.Earned(), c.Points)
 	if c.Passed {
 		return
 	}
@@ -64,7 +64,7 @@ func (r Report) writeCheck(b *strings.Builder, c Check, diagram bool) {
 		wrap(b, "        hint: ", "              ", c.Hint)
 	}
 	if c.Seed != 0 && !wording.OfFunctions(c.Happened, c.Message) {
-		fmt.Fprintf(b, "        replay: %s --seed %d\n", r.again(), c.Seed)
+		fmt.Fprintf(b, "        replay: %s --seed %d\n", r.Command(), c.Seed)
 	}
 	if diagram {
 		for _, line := range c.Lines {
@@ -73,9 +73,9 @@ func (r Report) writeCheck(b *strings.Builder, c Check, diagram bool) {
 	}
 }
 
-// again is the command that grades the submission once more. It does not give a
+// Command returns the command that grades the submission once more. It does not give a
 // secret away: with a seed, any word will do.
-func (r Report) again() string {
+func (r Verdict) Command() string {
 	command := exercise.Program() + " grade " + terminal.Quote(r.Submission)
 	if r.Own.CourseFile != "" {
 		command += " --course " + terminal.Quote(r.Own.CourseFile)

@@ -44,14 +44,14 @@ func parsed(graded []program.GradedCell) (cells []cell) {
 }
 
 // noteCells says which cells of a judged notebook are not graded as they stand.
-func (r *Report) noteCells(cells []cell) {
+func (r *Verdict) noteCells(cells []cell) {
 	const mostUnparsed = 3
 	unparsed := 0
 	for _, c := range cells {
-		r.note(sandbox.Shown(c.note))
+		r.AddNote(sandbox.Shown(c.note))
 		isStubbed := c.Err != nil && c.must
 		if r.Error == "" && !r.Full() && !isStubbed && unparsed < mostUnparsed && len(c.Syntax()) > 0 {
-			r.note(sandbox.Shown("Code that does not parse was left out. " + c.problem()))
+			r.AddNote(sandbox.Shown("Code that does not parse was left out. " + c.problem()))
 			unparsed++
 		}
 	}

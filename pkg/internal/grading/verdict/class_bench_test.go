@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"testing"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 )
 
 // BenchmarkClass grades classes in which everybody hands in another program, and
@@ -14,7 +16,7 @@ func BenchmarkClass(b *testing.B) {
 	for _, students := range []int{60, 200} {
 		solution := changed(b, "")
 		first := time.Now().UnixNano() // so that no earlier verdict or machine code is found
-		list := make([]Submission, students)
+		list := make([]collect.Submission, students)
 		for i := range list {
 			list[i] = submit(b, solutionCell(fmt.Sprintf("%s\nfunc init_student() { print(%d) }\n", solution, first+int64(i))))
 		}

@@ -8,20 +8,21 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/exercise/finality"
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
-func debugFinality(t *testing.T, replacements ...string) Report {
+func debugFinality(t *testing.T, replacements ...string) Verdict {
 	t.Helper()
 	return debugSolution(t, finality.Exercise.Name, replacements...)
 }
 
 // debugSolution grades a solution with replacements, as a class is graded and as Verdict
 // does. Both must say the same. It returns the latter report.
-func debugSolution(t *testing.T, name string, replacements ...string) Report {
+func debugSolution(t *testing.T, name string, replacements ...string) Verdict {
 	t.Helper()
 	g := grader(t)
 	n, err := notebook.Read(filepath.Join(repository, "solutions", name+".ipynb"))
@@ -35,10 +36,10 @@ func debugSolution(t *testing.T, name string, replacements ...string) Report {
 	if err := n.Write(path); err != nil {
 		t.Fatal(err)
 	}
-	var reports []Report
+	var reports []Verdict
 	for _, g.Debug = range []bool{false, true} {
 		g.Draw = g.Debug
-		graded, err := g.Grade(t.Context(), []Submission{{Path: path, Name: filepath.Base(path)}})
+		graded, err := g.Grade(t.Context(), []collect.Submission{{Path: path, Name: filepath.Base(path)}})
 		if err != nil || graded[0].Error != "" {
 			t.Fatal(err, graded)
 		}
@@ -52,7 +53,7 @@ func debugSolution(t *testing.T, name string, replacements ...string) Report {
 	return reports[1]
 }
 
-func firstFailure(t *testing.T, r Report) Check {
+func firstFailure(t *testing.T, r Verdict) Check {
 	t.Helper()
 	for _, c := range r.Checks {
 		if !c.Passed {
@@ -104,7 +105,7 @@ func TestAPanicInAFunctionNamesItsCallsButNoSeed(t *testing.T) {
 	sample.Slow(t)
 	r := debugFinality(t, "total += stake\n", "total += stake + 0*t.Stake[id+1]\n")
 	var card strings.Builder
-	if err := (Report{Checks: []Check{firstFailure(t, r)}}).WriteCard(&card, 0); err != nil {
+	if err := (Verdict{Checks: []Check{firstFailure(t, r)}}).WriteCard(&card, 0); err != nil {
 		t.Fatal(err)
 	}
 	if text := strings.ToLower(card.String()); strings.Contains(text, "seed") || strings.Contains(text, "at 0s") {

@@ -12,7 +12,7 @@ import (
 // judgeFitted judges a notebook of an instructor's exercise, which may have changed since the notebook
 // was handed out. The best of the notebook and its adapted copies counts. If the change may
 // still be why a check fails, the report's Unknown says so, and its Score is a lower bound.
-func judgeFitted(n *notebook.Notebook, own added.Reader, judge func(*notebook.Notebook) Report) Report {
+func judgeFitted(n *notebook.Notebook, own added.Reader, judge func(*notebook.Notebook) Verdict) Verdict {
 	best := judge(n)
 	if best.Broken || best.Full() {
 		return best
@@ -22,7 +22,7 @@ func judgeFitted(n *notebook.Notebook, own added.Reader, judge func(*notebook.No
 	for i, v := range fit.Versions {
 		r := judge(v.Notebook)
 		if v.Corrected != nil {
-			r.note(fmt.Sprintf("The checks used the exercise's present version of %s.", strings.Join(v.Corrected, ", ")))
+			r.AddNote(fmt.Sprintf("The checks used the exercise's present version of %s.", strings.Join(v.Corrected, ", ")))
 		}
 		if r.Broken || r.Full() {
 			return r
@@ -42,7 +42,7 @@ func judgeFitted(n *notebook.Notebook, own added.Reader, judge func(*notebook.No
 	if len(differing) > 0 {
 		slices.Sort(differing)
 		names := strings.Join(slices.Compact(differing), ", ")
-		best.note(fmt.Sprintf("The exercise now differs from this notebook in %s, so a failed check may not be your fault.", names))
+		best.AddNote(fmt.Sprintf("The exercise now differs from this notebook in %s, so a failed check may not be your fault.", names))
 		best.Unknown = fmt.Sprintf("the exercise and the notebook differ in %s, so the checks may fail correct work; "+
 			"give points by hand, including any for a written answer, or undo your change if it was not needed", names)
 	}
@@ -50,4 +50,4 @@ func judgeFitted(n *notebook.Notebook, own added.Reader, judge func(*notebook.No
 }
 
 // compiled reports whether all of the answer was judged.
-func (r Report) compiled() bool { return r.Error == "" && !r.stubbed }
+func (r Verdict) compiled() bool { return r.Error == "" && !r.stubbed }

@@ -1,8 +1,6 @@
-// Package verdict goes from a notebook to a verdict. [Collect] finds the
-// submissions below the given paths, and [Grader.Grade] judges each: it
-// extracts the student's declarations ([Extract]), builds them for the
-// sandbox, lets the exercise's own checks judge them in a child process, and
-// gives a [Report]. Nothing that a notebook says about its own checks, points
+// Package verdict goes from a notebook to a verdict. [Grader.Grade] extracts the student's
+// declarations ([Extract]), builds them for the sandbox, lets the exercise's own checks judge
+// them in a child process, and gives a [Verdict]. Nothing that a notebook says about its own checks, points
 // or outputs counts.
 package verdict
 
@@ -18,6 +16,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/course/added"
 	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
 	"github.com/faultline-go/faultline/pkg/internal/source/bundle"
 	"github.com/faultline-go/faultline/pkg/internal/system/parallel"
@@ -39,17 +38,16 @@ type Grader struct {
 	// Remember says that verdicts are kept in the workshop, and that what was
 	// judged before is not judged again. A replay of one seed never is.
 	Remember bool
-	// Draw asks for diagrams that a notebook can show; see Report.Show.
+	// Store is the folder that keeps them instead of the workshop, if it is set.
+	Store string
+	// Draw asks for diagrams that a notebook can show; see Verdict.Show.
 	Draw bool
 	// Debug records the first failed check of each submission for the debugger, which
-	// Report.Show opens. It takes longer, and is meant for a single submission.
+	// Verdict.Show opens. It takes longer, and is meant for a single submission.
 	Debug bool
 	// Done is called after each submission, with how many of all are judged,
 	// from one goroutine at a time. Nil: nobody is told.
 	Done func(done, total int)
-	// Intercept, if not nil, is called for each notebook that needs the sandbox, from
-	// several goroutines. It returns the result of judge, or one that it has stored.
-	Intercept func(n *notebook.Notebook, e *exercise.Exercise, judge func() Report) Report
 
 	root      string
 	solutions solutions
@@ -95,8 +93,8 @@ func packages(exercises []*exercise.Exercise) (list []string) {
 // Grade judges the submissions, on all cores, and gives a report for each, in
 // their order. An error means that the grading was interrupted; what goes
 // wrong with one submission is in its report.
-func (g *Grader) Grade(ctx context.Context, submissions []Submission) ([]Report, error) {
-	reports := make([]Report, len(submissions))
+func (g *Grader) Grade(ctx context.Context, submissions []collect.Submission) ([]Verdict, error) {
+	reports := make([]Verdict, len(submissions))
 	var known memory
 	if g.Remember && g.Seed == 0 && !g.Debug && g.Workshop != nil {
 		known = g.remembered()
@@ -109,71 +107,74 @@ func (g *Grader) Grade(ctx context.Context, submissions []Submission) ([]Report,
 	return reports, ctx.Err()
 }
 
-func (g *Grader) one(ctx context.Context, s Submission, known memory) Report {
+func (g *Grader) one(ctx context.Context, s collect.Submission, known memory) Verdict {
 	start := time.Now()
-	n, at, err := s.read()
-	r := g.judge(ctx, s, n, err, known)
-	e, unknown := exercise.Find(g.Exercises, r.Exercise)
-	if unknown == nil {
+	e, err := s.Identify(g.Exercises)
+	var r Verdict
+	if e != nil {
+		r = Verdict{Exercise: e.Name, MaxScore: e.Max()}
+	}
+	if err != nil {
+		r.Error = sandbox.Shown(err.Error())
+	} else if n, err := s.Read(); err != nil {
+		r.Error = sandbox.Shown(err.Error())
+	} else if s.Kind == collect.Elsewhere {
+		r.Error, r.Untouched = "it was handed in for another assignment", quiz.Is(e) && quiz.Untouched(n) || g.untouched(n, e.Name)
+	} else {
+		r = g.judge(ctx, n, e, known)
+		g.annotate(&r, n, e)
+	}
+	if e != nil {
 		r.Own, _ = added.Of(e)
 	}
-	if n != nil && unknown == nil && len(r.Checks) > 0 {
-		r.noteCells(readCells(n, e))
-	}
-	if n != nil && r.Score == 0 && g.untouched(n, r.Exercise) {
-		r.Untouched = true
-		r.Unknown = "" // no version of the exercise gives it points
-		r.note("Nothing is solved: the notebook is as it was handed out.")
-	}
-	r.HandedIn, r.Clock = s.handedIn(at)
-	r.Submission, r.Student, r.From, r.Took, r.Secret = s.Name, s.Student, s, time.Since(start), g.Secret != ""
+	r.Submission, r.Took, r.Secret = s.Name, time.Since(start), g.Secret != ""
 	return r
 }
 
-func (g *Grader) judge(ctx context.Context, s Submission, n *notebook.Notebook, unread error, known memory) Report {
-	e, err := s.exercise(n, g.Exercises)
-	switch {
-	case unread != nil && e != nil:
-		return Report{Exercise: e.Name, MaxScore: e.Max(), Error: sandbox.Shown(unread.Error())}
-	case unread != nil:
-		return Report{Error: sandbox.Shown(unread.Error())}
-	case err != nil:
-		return Report{Error: sandbox.Shown(err.Error())}
-	case quiz.Is(e):
+// annotate adds what the checks do not say about a notebook.
+func (g *Grader) annotate(r *Verdict, n *notebook.Notebook, e *exercise.Exercise) {
+	if len(r.Checks) > 0 {
+		r.noteCells(readCells(n, e))
+	}
+	if r.Score == 0 && g.untouched(n, e.Name) {
+		r.Untouched = true
+		r.Unknown = "" // no version of the exercise gives it points
+		r.AddNote("Nothing is solved: the notebook is as it was handed out.")
+	}
+}
+
+func (g *Grader) judge(ctx context.Context, n *notebook.Notebook, e *exercise.Exercise, known memory) Verdict {
+	if quiz.Is(e) {
 		return g.judgeQuiz(n, e)
 	}
 	own, isAdded := added.Of(e)
 	if own.Problem != nil { // students read this report, and the problem may quote the solution
 		return notJudged(e, errors.New("the instructor's notebook for this exercise has an error"))
 	}
-	judgeAsItIs := func(n *notebook.Notebook) Report {
-		return withStubs(n, e, func(cells []cell) (Report, error) { return g.judgeCells(ctx, cells, e, known) })
+	judgeAsItIs := func(n *notebook.Notebook) Verdict {
+		return withStubs(n, e, func(cells []cell) (Verdict, error) { return g.judgeCells(ctx, cells, e, known) })
 	}
-	judge := func() Report {
-		if isAdded {
-			return judgeFitted(n, own.Reader, judgeAsItIs)
-		}
-		return judgeAsItIs(n)
+	if isAdded {
+		return judgeFitted(n, own.Reader, judgeAsItIs)
 	}
-	if g.Intercept != nil {
-		return g.Intercept(n, e, judge)
-	}
-	return judge()
+	return judgeAsItIs(n)
 }
 
 // judgeCells returns an error if the cells cannot be built.
-func (g *Grader) judgeCells(ctx context.Context, cells []cell, e *exercise.Exercise, known memory) (Report, error) {
+func (g *Grader) judgeCells(ctx context.Context, cells []cell, e *exercise.Exercise, known memory) (Verdict, error) {
 	source, err := extract(cells, e)
 	if err != nil {
-		return Report{}, err
+		return Verdict{}, err
 	}
 	if verdicts := known.recall(e, source); verdicts != nil && !(g.Draw && undrawn(verdicts)) {
-		return reportOf(e, quoted(verdicts, source)).hinted(cells, e), nil
+		r := verdictOf(e, quoted(verdicts, source)).hinted(cells, e)
+		r.Reused = true
+		return r, nil
 	}
 	source.Debug = g.Debug
 	wasm, err := g.Workshop.Build(ctx, source)
 	if err != nil {
-		return Report{}, err
+		return Verdict{}, err
 	}
 	job := sandbox.Job{Exercise: e, WASM: wasm, Compiled: g.Workshop.Compiled(), EventTime: g.EventTime, TotalTime: g.TotalTime, Draw: g.Draw, Debug: g.Debug, Secret: g.Secret}
 	if g.Secret != "" && e.Asks() {
@@ -192,7 +193,7 @@ func (g *Grader) judgeCells(ctx context.Context, cells []cell, e *exercise.Exerc
 		// The debugger's probes take time, so only the code without them can exceed a limit.
 		source.Debug = false
 		if job.WASM, err = g.Workshop.Build(ctx, source); err != nil {
-			return Report{}, err
+			return Verdict{}, err
 		}
 		plain, err := sandbox.Judge(ctx, job)
 		if err != nil {
@@ -203,7 +204,7 @@ func (g *Grader) judgeCells(ctx context.Context, cells []cell, e *exercise.Exerc
 		}
 	}
 	known.keep(e, source, verdicts)
-	return reportOf(e, quoted(verdicts, source)).hinted(cells, e), nil
+	return verdictOf(e, quoted(verdicts, source)).hinted(cells, e), nil
 }
 
 // quoted returns the verdicts with the text of each line that their messages name.
@@ -232,8 +233,8 @@ func explained(err error, cells []cell) error {
 }
 
 // notJudged is the report on a submission that never came before its checks.
-func notJudged(e *exercise.Exercise, err error) Report {
-	r := Report{Exercise: e.Name, MaxScore: e.Max(), Error: sandbox.Shown(err.Error())}
+func notJudged(e *exercise.Exercise, err error) Verdict {
+	r := Verdict{Exercise: e.Name, MaxScore: e.Max(), Error: sandbox.Shown(err.Error())}
 	if refused := (*sandbox.Refused)(nil); !errors.As(err, &refused) {
 		r.Broken = true
 		if errors.Is(err, syscall.ENOSPC) {

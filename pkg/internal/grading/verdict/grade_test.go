@@ -21,6 +21,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise/totalorder"
 	"github.com/faultline-go/faultline/pkg/exercise/warmup"
 	"github.com/faultline-go/faultline/pkg/internal/course/version"
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
@@ -75,19 +76,19 @@ func checkCell(source string) *notebook.Cell {
 const checkSource = "%%\nnb.Card(exactlyonce.Check(new(Client), new(Server)))"
 
 // submit writes a notebook of the cells to a file.
-func submit(t testing.TB, cells ...*notebook.Cell) Submission {
+func submit(t testing.TB, cells ...*notebook.Cell) collect.Submission {
 	t.Helper()
 	n := &notebook.Notebook{Cells: cells, FormatMinor: 4, Metadata: map[string]any{}}
 	path := filepath.Join(t.TempDir(), "03a-exactly-once.ipynb")
 	if err := n.Write(path); err != nil {
 		t.Fatal(err)
 	}
-	return Submission{Path: path, Name: filepath.Base(path), Student: "alice"}
+	return collect.Submission{Path: path, Name: filepath.Base(path)}
 }
 
-func graded(t testing.TB, s Submission) Report {
+func graded(t testing.TB, s collect.Submission) Verdict {
 	t.Helper()
-	reports, err := grader(t).Grade(t.Context(), []Submission{s})
+	reports, err := grader(t).Grade(t.Context(), []collect.Submission{s})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -145,10 +146,10 @@ func TestTwiceTheSame(t *testing.T) {
 // TestCourse grades what the course hands out: the solution earns everything,
 // the exercise as it is given nothing, and an answer with a mistake a part of the points.
 func TestCourse(t *testing.T) {
-	solution := Submission{Path: filepath.Join(repository, "solutions", "03a-exactly-once.ipynb"), Name: "solution"}
-	given := Submission{Path: filepath.Join(repository, layout.Blank, "03a-exactly-once.ipynb"), Name: "exercise"}
+	solution := collect.Submission{Path: filepath.Join(repository, "solutions", "03a-exactly-once.ipynb"), Name: "solution"}
+	given := collect.Submission{Path: filepath.Join(repository, layout.Blank, "03a-exactly-once.ipynb"), Name: "exercise"}
 	wrong := submit(t, solutionCell(changed(t, "nosync")))
-	reports, err := grader(t).Grade(t.Context(), []Submission{solution, given, wrong})
+	reports, err := grader(t).Grade(t.Context(), []collect.Submission{solution, given, wrong})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -173,7 +174,7 @@ func TestReplay(t *testing.T) {
 		}
 		g := grader(t)
 		g.Seed = first.Seed
-		reports, err := g.Grade(t.Context(), []Submission{s})
+		reports, err := g.Grade(t.Context(), []collect.Submission{s})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -194,7 +195,7 @@ func TestInterrupt(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Second)
 	defer cancel()
 	start := time.Now()
-	if _, err := g.Grade(ctx, []Submission{s, s, s}); err == nil {
+	if _, err := g.Grade(ctx, []collect.Submission{s, s, s}); err == nil {
 		t.Error("an interrupted grading gave grades")
 	}
 	if took := time.Since(start); took > 30*time.Second {
@@ -222,5 +223,20 @@ func TestFullDisk(t *testing.T) {
 	}
 	if said := card.String(); !r.Broken || !strings.Contains(said, "free some there") || strings.Contains(said, " points") {
 		t.Error(said)
+	}
+}
+
+// TestLimitIsNamed: points that a busy machine may have cost are not lost in silence.
+func TestLimitIsNamed(t *testing.T) {
+	for _, stopped := range []bool{true, false} {
+		if r := verdictOf(known[0], []sandbox.Verdict{{Stopped: stopped}, {Stopped: stopped}}); (strings.Count(r.Note, "grade this again") == 1) != stopped {
+			t.Errorf("%v: %q", stopped, r.Note)
+		}
+	}
+}
+
+func TestVerdictsRecordTheVersion(t *testing.T) {
+	if v := graded(t, collect.Submission{Path: "missing.ipynb"}); !strings.Contains(v.Version, " (commit ") {
+		t.Errorf("the verdict is %+v", v)
 	}
 }

@@ -1,6 +1,7 @@
 package verdict
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
@@ -32,7 +33,7 @@ func (g *Grader) remembered() memory {
 		return memory{}
 	}
 	sum := sha256.Sum256(fmt.Appendf(nil, "%s %s %q", self, g.Workshop.Sources(), g.Secret))
-	m := memory{dir: g.Workshop.Verdicts(), judge: hex.EncodeToString(sum[:]), solutions: map[string]string{}}
+	m := memory{dir: cmp.Or(g.Store, g.Workshop.Verdicts()), judge: hex.EncodeToString(sum[:]), solutions: map[string]string{}}
 	for _, e := range g.Exercises {
 		if g.Secret != "" && e.Asks() {
 			m.solutions[e.Name] = g.solutions.code(e)
@@ -72,7 +73,7 @@ func (m memory) keep(e *exercise.Exercise, s sandbox.Source, verdicts []sandbox.
 	if m.dir == "" || slices.ContainsFunc(verdicts, func(v sandbox.Verdict) bool { return v.Stopped }) {
 		return
 	}
-	if data, err := json.Marshal(verdicts); err == nil {
+	if data, err := json.Marshal(verdicts); err == nil && os.MkdirAll(m.dir, 0o755) == nil {
 		_ = sandbox.WriteWhole(m.of(e).file(e, s), data)
 	}
 }

@@ -23,7 +23,7 @@ func TestWhatAStoredVerdictDependsOn(t *testing.T) {
 	type change func(g *Grader, solution *notebook.Notebook)
 	files := func(apply change) (ofAsking, ofOther string) {
 		g := &Grader{Workshop: workshop, Exercises: []*exercise.Exercise{asking, other}, Secret: "four quite random words"}
-		solution, err := notebook.Read(filepath.Join(repository, "solutions", asking.Name+extension))
+		solution, err := notebook.Read(filepath.Join(repository, "solutions", asking.Name+".ipynb"))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise/exactlyonce"
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
@@ -17,16 +18,16 @@ func TestRememberedVerdict(t *testing.T) {
 	s := submit(t, solutionCell(changed(t, "nosync")))
 	g := grader(t)
 	g.Remember = true
-	first, err := g.Grade(t.Context(), []Submission{s})
+	first, err := g.Grade(t.Context(), []collect.Submission{s})
 	if err != nil {
 		t.Fatal(err)
 	}
 	g.TotalTime = time.Nanosecond
-	again, err := g.Grade(t.Context(), []Submission{s})
+	again, err := g.Grade(t.Context(), []collect.Submission{s})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if again[0].Took = first[0].Took; !reflect.DeepEqual(first, again) {
+	if again[0].Took, first[0].Reused = first[0].Took, true; !reflect.DeepEqual(first, again) {
 		t.Errorf("%+v\n%+v", first, again)
 	}
 	if !reflect.DeepEqual(first[0].Checks, graded(t, s).Checks) {
@@ -43,7 +44,7 @@ func TestMemory(t *testing.T) {
 	for i, c := range e.Checks {
 		verdicts[i] = sandbox.Verdict{Result: check.Result{Name: c.Name, Seed: 7}, Lines: []string{"a", "b"}}
 	}
-	if r := reportOf(e, verdicts); r.Checks[0].Points != e.Checks[0].Points {
+	if r := verdictOf(e, verdicts); r.Checks[0].Points != e.Checks[0].Points {
 		t.Errorf("a check is worth %d points, whatever the exercise says", r.Checks[0].Points)
 	}
 	m.keep(e, code("one"), verdicts)

@@ -12,8 +12,8 @@ import (
 
 // judgeQuiz grades a quiz, which needs no sandbox. A quiz that cannot be graded gets no
 // score, rather than a score of 0.
-func (g *Grader) judgeQuiz(n *notebook.Notebook, e *exercise.Exercise) Report {
-	r := Report{Exercise: e.Name, MaxScore: e.Max(), Untouched: quiz.Untouched(n)}
+func (g *Grader) judgeQuiz(n *notebook.Notebook, e *exercise.Exercise) Verdict {
+	r := Verdict{Exercise: e.Name, MaxScore: e.Max(), Untouched: quiz.Untouched(n)}
 	result, err := quiz.Mark(n, e, g.Secret)
 	if err != nil {
 		r.Error = sandbox.Shown(fmt.Sprintf("The quiz was not graded: %v.", err))
@@ -25,13 +25,13 @@ func (g *Grader) judgeQuiz(n *notebook.Notebook, e *exercise.Exercise) Report {
 		if !a.Correct && a.Given != "" && a.Problem == "" {
 			c.Hint = a.Explanation
 		}
-		r.Score, r.Checks = r.Score+c.earned(), append(r.Checks, c)
+		r.Score, r.Checks = r.Score+c.Earned(), append(r.Checks, c)
 	}
 	if r.Untouched {
-		r.note("No question has been answered.")
+		r.AddNote("No question has been answered.")
 	}
 	if numbers := result.Unjudged(); numbers != "" {
-		r.note(fmt.Sprintf("The answers to these questions could not be judged, and earn no points: %s.", numbers))
+		r.AddNote(fmt.Sprintf("The answers to these questions could not be judged, and earn no points: %s.", numbers))
 	}
 	return r
 }

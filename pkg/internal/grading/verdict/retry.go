@@ -8,7 +8,7 @@ import (
 
 // retried judges a later part of the project again with the stand-in for its ledger, if a
 // check has failed. The checks that then pass get a hint that leads to the ledger. No points change.
-func (r Report) retried(cells []program.GradedCell, judge func([]cell) (Report, error)) Report {
+func (r Verdict) retried(cells []program.GradedCell, judge func([]cell) (Verdict, error)) Verdict {
 	if r.Error != "" || !slices.ContainsFunc(r.Checks, func(c Check) bool { return !c.Passed }) {
 		return r
 	}

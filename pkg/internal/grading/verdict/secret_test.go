@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
@@ -16,7 +17,7 @@ func TestASeedCostsTheWholeStretching(t *testing.T) {
 	sample.Slow(t)
 	g := *grader(t)
 	g.Secret = "four quite random words"
-	reports, err := g.Grade(t.Context(), []Submission{submit(t, solutionCell(stub))})
+	reports, err := g.Grade(t.Context(), []collect.Submission{submit(t, solutionCell(stub))})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -11,12 +11,12 @@ import (
 
 // Show shows a report in a notebook, as nb.Card does, with the diagrams of the
 // first failed checks, as many as diagrams says.
-func (r Report) Show(diagrams int) {
+func (r Verdict) Show(diagrams int) {
 	if r.Note != "" {
 		nb.Output{"text/plain": r.Note}.Show()
 	}
 	r.Checks = r.shownChecks()
-	v := r.Verdict()
+	v := r.Shown()
 	v.Replay = "" // the debugger replays the run
 	v.Show()
 	for _, c := range r.Checks {
@@ -28,7 +28,7 @@ func (r Report) Show(diagrams int) {
 }
 
 // shownChecks returns the checks for a card, which does not describe the failure of a stub.
-func (r Report) shownChecks() []Check {
+func (r Verdict) shownChecks() []Check {
 	checks := slices.Clone(r.Checks)
 	for i, c := range checks {
 		if r.stubbed && !c.Passed {
@@ -38,9 +38,9 @@ func (r Report) shownChecks() []Check {
 	return checks
 }
 
-// Verdict is the report as nb shows it.
-func (r Report) Verdict() nb.Verdict {
-	v := nb.Verdict{Problem: r.Error, Replay: r.again(), Public: !r.Secret && r.Quiz == nil}
+// Shown returns the verdict as nb shows it.
+func (r Verdict) Shown() nb.Verdict {
+	v := nb.Verdict{Problem: r.Error, Replay: r.Command(), Public: !r.Secret && r.Quiz == nil}
 	v.Exercise = cmp.Or(r.Exercise, r.Submission)
 	for _, c := range r.Checks {
 		v.Results = append(v.Results, check.Result{

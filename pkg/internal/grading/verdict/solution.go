@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/course/release"
 	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 	"github.com/faultline-go/faultline/pkg/lab/program"
@@ -38,7 +39,9 @@ func (s *solutions) compiled(ctx context.Context, w *sandbox.Workshop, e *exerci
 	return wasm, nil
 }
 
-func (s *solutions) path(e *exercise.Exercise) string { return filepath.Join(s.dir, e.Name+extension) }
+func (s *solutions) path(e *exercise.Exercise) string {
+	return filepath.Join(s.dir, e.Name+release.NotebookFile)
+}
 
 func (s *solutions) source(e *exercise.Exercise) (sandbox.Source, error) {
 	n, err := notebook.Read(s.path(e))

@@ -14,7 +14,7 @@ import (
 // withStubs judges a notebook. What does not compile in its answer cells is replaced by
 // stubs, one declaration at a time. If the code still does not compile, the report
 // gives the first complaint about the notebook as it was handed in.
-func withStubs(n *notebook.Notebook, e *exercise.Exercise, judge func([]cell) (Report, error)) Report {
+func withStubs(n *notebook.Notebook, e *exercise.Exercise, judge func([]cell) (Verdict, error)) Verdict {
 	stubs := program.NewStubs(gradedCells(n, e))
 	var first error
 	if len(stubs.Notes) > 0 {
@@ -36,7 +36,7 @@ func withStubs(n *notebook.Notebook, e *exercise.Exercise, judge func([]cell) (R
 		}
 		isReplaced := stubs.Replace(refused.Cell, refused.Line, refused.Complaint)
 		if stubs.Lost != "" { // without checks, the points are unknown rather than 0
-			return Report{Exercise: e.Name, MaxScore: e.Max(), Error: stubs.Lost}
+			return Verdict{Exercise: e.Name, MaxScore: e.Max(), Error: stubs.Lost}
 		}
 		if !isReplaced && !stubs.Screen(e.Package) {
 			return notJudged(e, cmp.Or(first, err)).withNotes(replaced(gradedCells(n, e), e))
@@ -44,9 +44,9 @@ func withStubs(n *notebook.Notebook, e *exercise.Exercise, judge func([]cell) (R
 	}
 }
 
-func (r Report) withNotes(notes []string) Report {
+func (r Verdict) withNotes(notes []string) Verdict {
 	for _, note := range notes {
-		r.note(sandbox.Shown(note))
+		r.AddNote(sandbox.Shown(note))
 	}
 	return r
 }

@@ -17,7 +17,7 @@ const mostNamed = 3
 // use and a simulated process does not have, such as time.Sleep: the check's own
 // hint cannot know that the student did set a timer, but not with the Env.
 // Such a finding replaces a guess from the symptoms.
-func (r Report) hinted(cells []cell, e *exercise.Exercise) Report {
+func (r Verdict) hinted(cells []cell, e *exercise.Exercise) Verdict {
 	if !slices.ContainsFunc(r.Checks, func(c Check) bool { return !c.Passed }) {
 		return r
 	}

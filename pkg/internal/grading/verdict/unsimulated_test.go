@@ -6,13 +6,14 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 // edited is the solution of exactly-once with a text replaced in one cell, and the
 // place where the last line that holds mark then is.
-func edited(t *testing.T, old, replacement, mark string) (s Submission, place string) {
+func edited(t *testing.T, old, replacement, mark string) (s collect.Submission, place string) {
 	t.Helper()
 	n, err := notebook.Read(filepath.Join(repository, "solutions", "03a-exactly-once.ipynb"))
 	if err != nil {
@@ -51,7 +52,7 @@ func TestUnsimulated(t *testing.T) {
 		{"looks at the clock, and is right", count, "fmt.Println(time.Now())\n\tlock.Lock()\n\tdefer lock.Unlock()\n\tc.Last++", "", ""},
 	}
 	tests = sample.Of(t, tests)
-	submissions, places := make([]Submission, len(tests)), make([]string, len(tests))
+	submissions, places := make([]collect.Submission, len(tests)), make([]string, len(tests))
 	for i, x := range tests {
 		submissions[i], places[i] = edited(t, x.old, x.replacement, x.mark)
 	}

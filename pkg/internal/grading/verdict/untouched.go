@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/course/added"
@@ -54,6 +55,9 @@ func (g *Grader) stubsOf(name string) map[string]bool {
 	if err != nil {
 		return nil
 	}
+	if known, ok := stubsByBlank.Load(string(data)); ok {
+		return known.(map[string]bool)
+	}
 	blank, err := notebook.Parse(data)
 	if err != nil {
 		return nil
@@ -66,8 +70,12 @@ func (g *Grader) stubsOf(name string) map[string]bool {
 			}
 		}
 	}
+	stubsByBlank.Store(string(data), stubs)
 	return stubs
 }
+
+// stubsByBlank has the results of stubsOf, by the text of the blank notebook.
+var stubsByBlank sync.Map
 
 var functionName = regexp.MustCompile(`^(?:\([^)]*?(\w+)\) *)?(\w+)`)
 

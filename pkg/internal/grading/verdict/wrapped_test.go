@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/exercise/exactlyonce"
+	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
@@ -28,7 +29,7 @@ func TestWrappedConditionIsGradedAsWritten(t *testing.T) {
 	if known.recall(e, misread) == nil {
 		t.Fatal("the verdict for the misread program was not kept")
 	}
-	reports, err := g.Grade(t.Context(), []Submission{submit(t, solutionCell(cell))})
+	reports, err := g.Grade(t.Context(), []collect.Submission{submit(t, solutionCell(cell))})
 	if err != nil {
 		t.Fatal(err)
 	}
