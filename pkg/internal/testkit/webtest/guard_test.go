@@ -24,8 +24,8 @@ var imitation = regexp.MustCompile(`\.(click|focus|select|requestSubmit)\((\)|\{
 func TestBrowserTestsUseHands(t *testing.T) {
 	packages, checked := os.DirFS("../../.."), 0
 	err := fs.WalkDir(packages, ".", func(name string, _ fs.DirEntry, err error) error {
-		isScript := path.Dir(name) == "jupyter/labtest/testdata"
-		if err != nil || !isScript && path.Ext(name) != ".go" || path.Dir(name) == "internal/testkit/hands" || name == "web/webtest/guard_test.go" {
+		isScript := path.Dir(name) == "internal/testkit/labtest/testdata"
+		if err != nil || !isScript && path.Ext(name) != ".go" || path.Dir(name) == "internal/testkit/hands" || name == "internal/testkit/webtest/guard_test.go" {
 			return err
 		}
 		source, err := fs.ReadFile(packages, name)
