@@ -5,10 +5,12 @@
 # and open the address that it prints. The course is written into the volume, and
 # a newer image leaves alone there what you have changed. The same image starts
 # under JupyterHub, Binder and Codespaces.
-FROM golang:1.26-bookworm
+FROM golang:1.27-bookworm AS go
+FROM python:3.15-slim-bookworm
 
+COPY --from=go /usr/local/go /usr/local/go
 RUN apt-get update \
- && apt-get install -y --no-install-recommends python3 python3-venv \
+ && apt-get install -y --no-install-recommends git gcc libc6-dev \
  && rm -rf /var/lib/apt/lists/*
 
 # Nothing that is built lies in the home: a hub puts the reader's own there.
@@ -22,6 +24,7 @@ WORKDIR /opt/faultline
 ENV HOME=/home/student \
     GOPATH=/opt/go \
     GOCACHE=/opt/go/cache \
+    GOTOOLCHAIN=local \
     PATH=/opt/faultline/.faultline/bin:/opt/faultline/.faultline/venv/bin:/usr/local/go/bin:/usr/local/bin:/usr/bin:/bin
 
 # A dev container runs under the user ID of its host, and must be able to add to Go's caches.
@@ -33,7 +36,7 @@ COPY --chown=student:student go.mod go.sum ./
 RUN umask 0 && go mod download
 
 COPY --chown=student:student . .
-ARG JUPYTERHUB=5.5.4
+ARG JUPYTERHUB=6.3.0
 RUN umask 0 && go run ./pkg/lab --setup-only \
  && pip install --no-cache-dir --no-compile "jupyterhub==$JUPYTERHUB" \
  && python -m compileall -q .faultline/venv \

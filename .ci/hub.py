@@ -22,7 +22,7 @@ import requests
 import websocket
 from freeport import free_ports
 
-HUB, PROXY = "jupyterhub==5.5.4", "configurable-http-proxy@5.3.0"
+HUB, PROXY = "jupyterhub==6.3.0", "configurable-http-proxy@5.3.0"
 ROOT = Path(__file__).resolve().parent.parent
 EXERCISE = "04b-lamport-clock.ipynb"
 

@@ -15,9 +15,9 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-go@v7
         with:
-          go-version: "1.26" # go.mod names the oldest patch release that works, and this is the latest
+          go-version: "1.27" # go.mod names the oldest patch release that works, and this is the latest
           check-latest: true
       - uses: actions/setup-python@v7
         with:
-          python-version: "3.11"
+          python-version: "3.15"
       - run: bash .ci/run system

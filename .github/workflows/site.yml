@@ -25,11 +25,11 @@ jobs:
           fetch-depth: 0 # the course file may name a version, which is derived from the tags
       - uses: actions/setup-go@v7
         with:
-          go-version: "1.26" # go.mod names the oldest patch release that works, and this is the latest
+          go-version: "1.27" # go.mod names the oldest patch release that works, and this is the latest
           check-latest: true
       - uses: actions/setup-python@v7
         with:
-          python-version: "3.11"
+          python-version: "3.15"
       - name: Build the site
         run: |
           course=none

@@ -37,11 +37,14 @@ jobs:
           fetch-depth: 0 # some tests build earlier releases
       - uses: actions/setup-go@v7
         with:
-          go-version: "1.26" # go.mod names the oldest patch release that works, and this is the latest
+          go-version: "1.27" # go.mod names the oldest patch release that works, and this is the latest
           check-latest: true
       - uses: actions/setup-python@v7
         with:
-          python-version: "3.11"
+          python-version: "3.15"
+      - uses: actions/setup-node@v6
+        with:
+          node-version: "26"
       - uses: mamba-org/setup-micromamba@v3
         if: contains(fromJSON('["firefox", "kube", "vscode"]'), matrix.step)
         with:
@@ -55,5 +58,5 @@ jobs:
       - name: Run the step in Debian, whose Slurm it is written for
         if: matrix.step == 'slurm'
         run: |
-          docker run --rm --privileged --volume "$PWD:/src:ro" --workdir /src golang:1.26-bookworm \
+          docker run --rm --privileged --volume "$PWD:/src:ro" --workdir /src golang:1.27-bookworm \
             sh -c 'git config --system safe.directory "*" && bash "$0" slurm' "$SCRIPT"

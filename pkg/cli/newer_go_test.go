@@ -17,7 +17,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/testkit/bench"
 )
 
-var newerGo = flag.String("newer-go", "", "the `toolchain` to compare with the one in PATH, such as go1.27.3")
+var newerGo = flag.String("newer-go", "", "the `toolchain` to compare with the one in PATH, such as go1.28.0")
 
 // builtWith builds the program with a toolchain. It returns a function that runs the
 // program with that toolchain, and reports the processor time of all its processes.

@@ -14,7 +14,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
-var newerGo = flag.String("newer-go", "", "a `toolchain` of a later release than the one in PATH, such as go1.27.3")
+var newerGo = flag.String("newer-go", "", "a `toolchain` of a later release than the one in PATH, such as go1.28.0")
 
 // TestKernelWithNewerGo rebuilds this clone's kernel, so no other test may run beside it.
 // `.ci/full newer-go` runs it.

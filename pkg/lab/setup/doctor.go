@@ -65,7 +65,7 @@ func examinePython(ctx context.Context) Finding {
 	case err == nil:
 		return Finding{Name: "Python 3", OK: true, Says: py.version + " (" + py.path + ")"}
 	case noUV == nil, noArchive == nil, py.path != "" && pythonCommand(ctx, py.path, "-c", "import pip").Run() == nil:
-		return Finding{Name: "Python 3", Optional: true, Says: err.Error(), Cure: setUpCure + ", which has uv download Python " + providedVersion}
+		return Finding{Name: "Python 3", Optional: true, Says: err.Error(), Cure: setUpCure + ", which has uv download Python " + pythonRelease}
 	}
 	return Finding{Name: "Python 3", Optional: py.mayWork(), Says: err.Error(), Cure: installPython}
 }

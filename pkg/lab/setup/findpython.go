@@ -12,19 +12,19 @@ import (
 	"strings"
 )
 
-// The minor versions of Python 3 for which every pin of requirements.txt has a wheel.
-const (
-	oldestPython = 10
-	newestPython = 15
-)
+// pythonMinor is the minor version of Python 3 for which requirements.txt is pinned.
+const pythonMinor = 15
 
-var installPython = fmt.Sprintf("install Python 3.%d to 3.%d and run this again", oldestPython, newestPython)
+var (
+	pythonRelease = fmt.Sprintf("3.%d", pythonMinor)
+	installPython = "install Python " + pythonRelease + " and run this again"
+)
 
 // python is an interpreter found on the machine. The zero value stands for a missing one.
 type python struct {
 	path    string
-	version string // "3.11.2"
-	minor   int    // 11
+	version string // "3.15.1"
+	minor   int    // 15
 	// unusual is true for PyPy and for free-threaded builds, which need other wheels.
 	unusual bool
 	noVenv  bool // Debian's package python3-minimal lacks the module.
@@ -35,20 +35,18 @@ func (p python) obstacle() string {
 	switch {
 	case p.path == "":
 		return "Python 3 is not installed, and JupyterLab needs it"
-	case p.minor < oldestPython:
-		return fmt.Sprintf("%s is Python %s, but JupyterLab needs 3.%d or newer", p.path, p.version, oldestPython)
+	case p.minor != pythonMinor:
+		return fmt.Sprintf("%s is Python %s, but the packages are pinned for %s", p.path, p.version, pythonRelease)
 	case p.noVenv:
 		return p.path + " has no venv module"
 	case p.unusual:
 		return p.path + " is PyPy or a free-threaded Python, but the packages are pinned for standard CPython"
-	case p.minor > newestPython:
-		return fmt.Sprintf("%s is Python %s, but the packages are pinned for 3.%d to 3.%d", p.path, p.version, oldestPython, newestPython)
 	}
 	return ""
 }
 
 // mayWork reports whether the interpreter can run the packages, provided that they can be built for it.
-func (p python) mayWork() bool { return p.minor >= oldestPython && !p.noVenv }
+func (p python) mayWork() bool { return p.minor >= pythonMinor && !p.noVenv }
 
 // pythonProbe prints the version and a word for each obstacle to set-up.
 const pythonProbe = `import importlib.util, sys, sysconfig
@@ -67,13 +65,9 @@ func probePython(ctx context.Context, path string) (p python, ok bool) {
 }
 
 // pythonsInPath lists the interpreters in PATH in order of preference: each python3,
-// then those with a version in their name, newest first, and then each python.
+// then those with our release in their name, and then each python.
 func pythonsInPath() (paths []string) {
-	names := []string{"python3"}
-	for minor := newestPython; minor >= oldestPython; minor-- {
-		names = append(names, fmt.Sprintf("python3.%d", minor))
-	}
-	for _, name := range append(names, "python") {
+	for _, name := range []string{"python3", "python" + pythonRelease, "python"} {
 		for _, dir := range filepath.SplitList(os.Getenv("PATH")) {
 			if path, err := exec.LookPath(filepath.Join(dir, name)); err == nil && filepath.IsAbs(path) {
 				paths = append(paths, path)

@@ -13,14 +13,13 @@ func TestFindPythonPrefersASupportedOne(t *testing.T) {
 		answers map[string]string // of the probe, by folder in PATH and name
 		want    string
 	}{
-		{map[string]string{"a/python3": "3.11.2", "a/python3.15": "3.15.1"}, "a/python3"},
-		{map[string]string{"a/python3.10": "3.10.1", "a/python3.15": "3.15.1"}, "a/python3.15"},
-		{map[string]string{"a/python3": "3.16.0", "a/python3.14": "3.14.1"}, "a/python3.14"},
-		{map[string]string{"a/python3": "3.16.0", "b/python3": "3.12.1"}, "b/python3"},
-		{map[string]string{"a/python3": "3.14.0 unusual", "b/python": "3.12.1"}, "b/python"},
-		{map[string]string{"a/python3": "3.11.2 novenv", "b/python3.10": "3.10.1"}, "b/python3.10"},
-		{map[string]string{"a/python3": "3.16.0", "b/python3": "3.11.2 novenv"}, "a/python3"},
-		{map[string]string{"a/python3": "3.9.1", "b/python3": "3.16.0", "a/python": "2.17.0"}, "b/python3"},
+		{map[string]string{"a/python3": "3.15.0", "a/python3.15": "3.15.1"}, "a/python3"},
+		{map[string]string{"a/python3": "3.11.2", "a/python3.15": "3.15.1"}, "a/python3.15"},
+		{map[string]string{"a/python3": "3.16.0", "b/python3": "3.15.1"}, "b/python3"},
+		{map[string]string{"a/python3": "3.15.0 unusual", "b/python": "3.15.1"}, "b/python"},
+		{map[string]string{"a/python3": "3.15.0 novenv", "b/python3.15": "3.15.1"}, "b/python3.15"},
+		{map[string]string{"a/python3": "3.16.0", "b/python3": "3.15.0 novenv"}, "a/python3"},
+		{map[string]string{"a/python3": "3.14.1", "b/python3": "3.16.0", "a/python": "2.17.0"}, "b/python3"},
 	} {
 		dir := t.TempDir()
 		for name, answer := range c.answers {
@@ -47,19 +46,15 @@ func TestFailureWithTooNewAPythonNamesTheCause(t *testing.T) {
 	if err := os.MkdirAll(h.Dir(), 0o755); err != nil {
 		t.Fatal(err)
 	}
-	oneSentence(t, h.makeVenv(t.Context()), "is Python 3.16.0", "install Python 3.10 to 3.15")
+	oneSentence(t, h.makeVenv(t.Context()), "is Python 3.16.0", "install Python 3.15")
 }
 
-func TestWheelsAreCheckedForEachSupportedPython(t *testing.T) {
+func TestWheelsAreCheckedForTheSupportedPython(t *testing.T) {
 	script, err := os.ReadFile("../../../.ci/wheels")
 	if err != nil {
 		t.Fatal(err)
 	}
-	var versions []string
-	for minor := oldestPython; minor <= newestPython; minor++ {
-		versions = append(versions, fmt.Sprintf("3.%d", minor))
-	}
-	if want := "pythons=(" + strings.Join(versions, " ") + ")"; !strings.Contains(string(script), want) {
-		t.Errorf(".ci/wheels does not have the line %s", want)
+	if want := "\npython=" + pythonRelease + "\n"; !strings.Contains(string(script), want) {
+		t.Errorf(".ci/wheels does not have the line %q", want)
 	}
 }

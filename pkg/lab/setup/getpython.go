@@ -8,9 +8,6 @@ import (
 	"path/filepath"
 )
 
-// providedVersion is the Python that uv downloads for a machine that has no usable one.
-const providedVersion = "3.13"
-
 // pythonsDir holds what uv has provided. It is outside of the clone, which may be moved.
 func pythonsDir() (string, error) {
 	cache, err := os.UserCacheDir()
@@ -37,7 +34,7 @@ func (h Home) providePython(ctx context.Context) (python, error) {
 		return py, unsuitable
 	}
 	if h.report != nil {
-		h.report.say("  %v, so uv downloads Python %s.", unsuitable, providedVersion)
+		h.report.say("  %v, so uv downloads Python %s.", unsuitable, pythonRelease)
 	}
 	err := h.downloadPython(ctx, py)
 	switch {
@@ -52,7 +49,7 @@ func (h Home) providePython(ctx context.Context) (python, error) {
 		return py, nil
 	}
 	return py, fmt.Errorf("%w: %s, or check the network and HTTPS_PROXY, since Python %s could not be downloaded (%v; details: %s)",
-		unsuitable, installPython, providedVersion, err, h.log())
+		unsuitable, installPython, pythonRelease, err, h.log())
 }
 
 func (h Home) downloadPython(ctx context.Context, py python) error {
@@ -61,7 +58,7 @@ func (h Home) downloadPython(ctx context.Context, py python) error {
 		return err
 	}
 	pip := h.findPip(ctx, py)
-	args := []string{"python", "install", "--no-bin", "--install-dir", pythons, providedVersion}
+	args := []string{"python", "install", "--no-bin", "--install-dir", pythons, pythonRelease}
 	err = h.uv(ctx, pip, args...)
 	if err != nil && pip.config["cert"] != "" { // It replaces the system's certificates, but may be only a mirror's.
 		delete(pip.config, "cert")

@@ -20,18 +20,18 @@ func TestUVComesFromPathOrFromAnOldPythonsPip(t *testing.T) {
 	withoutPython(t, "")
 	for _, programs := range []map[string]string{
 		{"uv": fakeUV},
-		{"python3": strings.Replace(fakePython, "3.11.2", "3.9.6", 1), "fake-uv": fakeUV},
+		{"python3": strings.Replace(fakePython, "3.15.1", "3.9.6", 1), "fake-uv": fakeUV},
 	} {
 		onlyThese(t, programs)
 		withoutSettings(t)
-		if py, err := smallClone(t).providePython(t.Context()); err != nil || py.minor != 11 {
+		if py, err := smallClone(t).providePython(t.Context()); err != nil || py.minor != 15 {
 			t.Errorf("the Python is %+v (%v), want the one that uv provides", py, err)
 		}
 	}
 }
 
 func TestUVProvidesAPython(t *testing.T) {
-	for name, answer := range map[string]string{"missing": "", "old": "3.9.6", "new": "3.16.0", "PyPy": "3.11.2 unusual", "minimal": "3.11.2 novenv"} {
+	for name, answer := range map[string]string{"missing": "", "old": "3.14.8", "new": "3.16.0", "PyPy": "3.15.1 unusual", "minimal": "3.15.1 novenv"} {
 		t.Run(name, func(t *testing.T) {
 			withoutPython(t, answer)
 			h := smallClone(t)
@@ -54,7 +54,7 @@ func TestTheDownloadOfPythonFollowsTheNetworksSettings(t *testing.T) {
 	for name, value := range map[string]string{"PIP_PROXY": server, "PIP_CERT": "/ca.pem", "UV_NATIVE_TLS": "true", "FAKE_UV_FAILS": "yes"} {
 		t.Setenv(name, value)
 	}
-	oneSentence(t, setUpPython(t, smallClone(t)), "Python 3 is not installed", "install Python 3.10", "HTTPS_PROXY", "could not be downloaded")
+	oneSentence(t, setUpPython(t, smallClone(t)), "Python 3 is not installed", "install Python 3.15", "HTTPS_PROXY", "could not be downloaded")
 	for _, file := range []string{"/ca.pem", ""} {
 		if want := "uv python index=" + server + "/simple proxy=" + server + " certificates=1,true," + file + "\n"; asked(t, log, want) != 1 {
 			t.Errorf("no attempt was %q", want)

@@ -104,7 +104,7 @@ func TestAnyFolderName(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		packages := filepath.Join(h.Venv(), "lib", "python3.11", "site-packages")
+		packages := filepath.Join(h.Venv(), "lib", "python3.15", "site-packages")
 		write(t, filepath.Join(packages, "a.py"), "", 0o644)
 		if err := h.writeSettings(); err != nil || !exists(filepath.Join(packages, "faultline.pth")) {
 			t.Errorf("in %s, the settings are incomplete (%v)", name, err)

@@ -10,7 +10,7 @@ import (
 func TestProblemsOfTheMachineHaveACure(t *testing.T) {
 	h := Home{Root: t.TempDir()}
 	goSays := func(err error) error { return h.goProblem("gonb", err) }
-	pip := func(err error) error { return h.pipProblem(python{path: "python3", minor: oldestPython}, err) }
+	pip := func(err error) error { return h.pipProblem(python{path: "python3", minor: pythonMinor}, err) }
 	for _, c := range []struct {
 		tell       func(error) error
 		said, cure string

@@ -131,7 +131,7 @@ func TestSetupResumesAfterAFault(t *testing.T) {
 func TestUpgradedPythonGetsANewEnvironment(t *testing.T) {
 	log := onlyThese(t, map[string]string{"python3": fakePython})
 	h := smallClone(t)
-	for _, version := range []string{"3.11.2", "3.11.2", "3.13.0", "3.13.0"} {
+	for _, version := range []string{"3.15.1", "3.15.1", "3.16.0", "3.16.0"} {
 		t.Setenv("FAKE_VERSION", version)
 		if err := setUpPython(t, h); err != nil {
 			t.Fatal(err)

@@ -17,7 +17,7 @@ import (
 // prints FAKE_PIP_ERROR and fails if that is set, and installs into FAKE_ELSEWHERE if that is.
 // It fails unless it is [isolated].
 const fakePython = `#!/bin/sh
-version=${FAKE_VERSION:-3.11.2}
+version=${FAKE_VERSION:-3.15.1}
 bin=$(dirname "$0")
 [ "$1" = -I ] || exit 1
 shift 3
@@ -27,7 +27,7 @@ case "$*" in
 "-c import ensurepip"*) exit 1;;
 "-c "*) echo "$version";;
 "-m venv"*)
-	mkdir -p "$4/bin" "$4/lib/python3.11/site-packages" && cp "$0" "$4/bin/python" && echo started > "$4/leftover-$$"
+	mkdir -p "$4/bin" "$4/lib/python3.15/site-packages" && cp "$0" "$4/bin/python" && echo started > "$4/leftover-$$"
 	;;
 "-m pip config"*) echo "${FAKE_SETTINGS-global.pre='1'}";;
 "-m pip install"*)

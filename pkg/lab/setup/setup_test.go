@@ -20,23 +20,23 @@ import (
 
 func TestSetupWithoutPython(t *testing.T) {
 	onlyThese(t, nil)
-	oneSentence(t, Setup(t.Context(), smallClone(t), &bytes.Buffer{}), "Python 3 is not installed", "install Python 3.10")
+	oneSentence(t, Setup(t.Context(), smallClone(t), &bytes.Buffer{}), "Python 3 is not installed", "install Python 3.15")
 }
 
 func TestSetupWithOldPython(t *testing.T) {
 	onlyThese(t, map[string]string{"python3": fakePython})
 	t.Setenv("FAKE_VERSION", "3.8.10")
-	oneSentence(t, Setup(t.Context(), smallClone(t), &bytes.Buffer{}), "is Python 3.8.10", "needs 3.10 or newer")
+	oneSentence(t, Setup(t.Context(), smallClone(t), &bytes.Buffer{}), "is Python 3.8.10", "pinned for 3.15")
 }
 
 func TestSetupTakesTheNewerPython(t *testing.T) {
 	onlyThese(t, map[string]string{
 		"python3":    "#!/bin/sh\necho 3.8.10\n",
-		"python3.12": "#!/bin/sh\necho 3.12.1\n",
+		"python3.15": "#!/bin/sh\necho 3.15.1\n",
 	})
 	py, err := findPython(t.Context())
-	if err != nil || py.version != "3.12.1" {
-		t.Errorf("found %+v, %v; want 3.12.1", py, err)
+	if err != nil || py.version != "3.15.1" {
+		t.Errorf("found %+v, %v; want 3.15.1", py, err)
 	}
 }
 

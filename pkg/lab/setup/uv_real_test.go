@@ -96,7 +96,7 @@ func TestTheRealUVAsksPipsProxyForPython(t *testing.T) {
 	h := withRealUV(t)
 	var asked atomic.Bool
 	proxy := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		asked.Store(strings.Contains(r.URL.Path, "cpython-"+providedVersion))
+		asked.Store(strings.Contains(r.URL.Path, "cpython-"+pythonRelease))
 		http.NotFound(w, r)
 	}))
 	defer proxy.Close()

@@ -16,7 +16,7 @@ import (
 const fakeUV = `#!/bin/sh
 echo "uv $1 index=$UV_DEFAULT_INDEX$UV_INDEX_URL proxy=$HTTPS_PROXY certificates=$UV_SYSTEM_CERTS,$UV_NATIVE_TLS,$SSL_CERT_FILE" >> "$FAKE_LOG"
 [ -z "$FAKE_UV_FAILS" ] || exit 1
-[ "$1" = pip ] && exec touch "$VIRTUAL_ENV/bin/jupyter-lab" "$VIRTUAL_ENV/bin/packages-3.11.2"
+[ "$1" = pip ] && exec touch "$VIRTUAL_ENV/bin/jupyter-lab" "$VIRTUAL_ENV/bin/packages-3.15.1"
 while [ "$1" != --install-dir ]; do shift; done
 mkdir -p "$2/cpython-$3/bin" && cp "$FAKE_PROVIDED" "$2/cpython-$3/bin/python3"
 `

@@ -13,6 +13,7 @@ import (
 	"github.com/tetratelabs/wazero/api"
 	"github.com/tetratelabs/wazero/experimental"
 
+	"github.com/faultline-go/faultline/pkg/internal/source/gorelease"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -207,9 +208,8 @@ func moduleBy(version string) []byte {
 }
 
 func TestEachGoReleaseHasItsOwnColdFunctions(t *testing.T) {
-	older, newer := coldNames(moduleBy("go1.26.8")), coldNames(moduleBy("go1.27.3"))
-	if len(older) == 0 || len(newer) == 0 || slices.Equal(older, newer) || !slices.IsSorted(older) || !slices.IsSorted(newer) {
-		t.Errorf("Go 1.26 and 1.27 have %d and %d cold functions, want two different sorted lists", len(older), len(newer))
+	if cold := coldNames(moduleBy(gorelease.Tested())); len(cold) == 0 || !slices.IsSorted(cold) {
+		t.Errorf("%s has %d cold functions, want a sorted list", gorelease.Tested(), len(cold))
 	}
 	for _, version := range []string{"go1.99.0", "go1.2", "devel"} {
 		if cold := coldNames(moduleBy(version)); len(cold) > 0 {

@@ -18,7 +18,7 @@ var files = map[string]bool{
 	"main.go":                       true,
 	"pkg/sim/world.go":              true,
 	"pkg/lab/linked/guest/guest.go": true,
-	"pkg/internal/grading/sandbox/cold/go1.26.txt": true,
+	"pkg/internal/grading/sandbox/cold/go1.27.txt": true,
 	"pkg/exercise/crdt/checks.go":                  true,
 	"pkg/exercise/crdt/answers.json":               true,
 	"pkg/exercise/crdt/mistakes.json":              true,

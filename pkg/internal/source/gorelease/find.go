@@ -53,7 +53,7 @@ func first(candidates []string) (string, error) {
 			return found, nil
 		}
 	}
-	return "", errors.New("there is no go command in PATH: install Go 1.26 or newer, or add its bin folder to PATH, and run this again")
+	return "", errors.New("there is no go command in PATH: install Go 1.27 or newer, or add its bin folder to PATH, and run this again")
 }
 
 func isWrapper(path string) bool { return strings.Contains(path, filepath.Join(".faultline", "shim")) }

@@ -24,8 +24,8 @@ import (
 )
 
 // tested has a version of each release that is tested, the newest last. To add a release,
-// put it here and into .ci/full, and run `.ci/full newer-go site`.
-var tested = []string{"go1.26.8", "go1.27.3"}
+// follow "Support a new release of Go" in docs/internals/recipes.md.
+var tested = []string{"go1.27.5"}
 
 // TestedVariable is the environment variable that names a version to use in place of the tested ones.
 const TestedVariable = "FAULTLINE_TESTED_GO"

@@ -52,12 +52,12 @@ func TestUse(t *testing.T) {
 		want, problem   string
 		downloads       bool
 	}{
-		{name: "the oldest", installed: "go1.26.0", want: "go1.26.0"},
+		{name: "the oldest", installed: "go1.27.0", want: "go1.27.0"},
 		{name: "a later patch", installed: "go1.27.14", want: "go1.27.14"},
-		{name: "a vendor's", installed: "go1.26.2 (Red Hat 1.26.2-1)", want: "go1.26.2"},
-		{name: "an experiment", installed: "go1.26.2-X:jsonv2", want: "go1.26.2"},
+		{name: "a vendor's", installed: "go1.27.2 (Red Hat 1.27.2-1)", want: "go1.27.2"},
+		{name: "an experiment", installed: "go1.27.2-X:jsonv2", want: "go1.27.2"},
 		{name: "newer", installed: "go1.99.0", want: newest, downloads: true},
-		{name: "a longer number", installed: "go1.260.0", want: newest, downloads: true},
+		{name: "a longer number", installed: "go1.270.0", want: newest, downloads: true},
 		{name: "a candidate", installed: "go1.99rc1", want: newest, downloads: true},
 		{name: "from source", installed: "go1.99-devel_abc Tue Dec 1", want: newest, downloads: true},
 		{name: "modules off", installed: "go1.99.0", env: []string{"GO111MODULE=off"}, want: newest, downloads: true},
@@ -72,7 +72,7 @@ func TestUse(t *testing.T) {
 		{name: "only looking", installed: "go1.99.0", offline: true, problem: "`GOTOOLCHAIN=" + newest + " go version`"},
 		{name: "never switches", installed: "go1.99.0", env: []string{"FAKE_STUBBORN=1"}, problem: "does not switch to"},
 		{name: "half a version", installed: "go1.99.0", env: []string{TestedVariable + "=go1.27"}, problem: "not a whole version"},
-		{name: "not Go", installed: "hello", problem: "install Go 1.26"},
+		{name: "not Go", installed: "hello", problem: "install Go 1.27"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			dir := t.TempDir()
@@ -135,12 +135,12 @@ func TestOnlyTheUserForbidsADownload(t *testing.T) {
 }
 
 func TestReplaced(t *testing.T) {
-	setenv(t, "FAKE_GO=go1.26.1", "GOTOOLCHAIN=auto", TestedVariable+"=")
+	setenv(t, "FAKE_GO=go1.27.1", "GOTOOLCHAIN=auto", TestedVariable+"=")
 	dir := t.TempDir()
 	goCmd := write(t, filepath.Join(dir, "go"), fakeGo)
 	for i, change := range []func(){
 		func() { write(t, goCmd, fakeGo+"# another\n") },
-		func() { write(t, filepath.Join(dir, "VERSION"), "go1.26.2") },
+		func() { write(t, filepath.Join(dir, "VERSION"), "go1.27.2") },
 		func() { t.Setenv("GOTOOLCHAIN", "local") },
 		func() { os.Remove(goCmd) },
 	} {

@@ -33,7 +33,7 @@ func Use(ctx context.Context, goCmd, dir string, out io.Writer) (Go, error) {
 	}
 	g, err := ask(ctx, goCmd, dir, settings...)
 	if err != nil {
-		return Go{}, fmt.Errorf("%s does not run (%v): install Go 1.26 or newer and run this again", goCmd, err)
+		return Go{}, fmt.Errorf("%s does not run (%v): install Go 1.27 or newer and run this again", goCmd, err)
 	}
 	if !IsTested(g.Version) {
 		if g, err = Substitute(ctx, goCmd, g.Version, out); err != nil {

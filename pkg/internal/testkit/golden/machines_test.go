@@ -137,7 +137,7 @@ func otherGos() (commands []string) {
 }
 
 // least is the Go version that go.mod asks for.
-const least = "go1.26"
+const least = "go1.27"
 
 func older(version string) bool {
 	minor := func(v string) int {
