@@ -5,6 +5,8 @@ package cli
 import (
 	"bytes"
 	"encoding/json"
+	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -112,6 +114,26 @@ func TestGradeJSON(t *testing.T) {
 		if c.Name == "" || c.Points == 0 || c.Message == "" || c.Passed != (c.Seed == 0) || (c.Name == "bank-crash") == (c.Hint == "") { // only the first failure gets a guess
 			t.Errorf("%+v", c)
 		}
+	}
+}
+
+func TestGradeJSONHasOneReportForEachStudent(t *testing.T) {
+	sample.Slow(t)
+	dir := t.TempDir()
+	for name, isWrong := range map[string]bool{"ann/first": true, "ann/second": false, "ben/only": true} {
+		path := filepath.Join(dir, name+".ipynb")
+		if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o755), os.Rename(submission(t, "moved", isWrong), path)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	var stdout, stderr bytes.Buffer
+	Main([]string{"grade", dir, "--json"}, &stdout, &stderr)
+	var reports []struct {
+		Student string
+		Score   int
+	}
+	if err := json.Unmarshal(stdout.Bytes(), &reports); err != nil || fmt.Sprint(reports) != "[{ann 100} {ben 75}]" {
+		t.Errorf("the reports are %v (%v): %s", reports, err, &stderr)
 	}
 }
 
