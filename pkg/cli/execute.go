@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -25,6 +26,9 @@ func runCommand(root *cobra.Command, args []string, stdout, stderr io.Writer) er
 	err := root.ExecuteContext(ctx)
 	if errors.Is(err, syscall.ENOSPC) {
 		return fmt.Errorf("%w: free some space there and run this again", err)
+	}
+	if err == context.Canceled { // a command that says more wraps it
+		return errors.New("the command was interrupted")
 	}
 	return err
 }
