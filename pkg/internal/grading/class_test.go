@@ -88,7 +88,7 @@ func TestAnOldTableIsOutdatedWhenMostOfTheClassHasChanged(t *testing.T) {
 		s.saveRoster()
 		s.downloadWork()
 		s.downloadTable()
-		s.expect("7|6|5")
+		s.expect("7|6|5", "3 students have left")
 		s.expectUpload("7|6|5")
 	})
 }

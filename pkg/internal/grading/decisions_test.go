@@ -87,7 +87,7 @@ func TestARenameWhileOthersLeaveAndJoin(t *testing.T) {
 	s.pupils = []pupil{{2, "Bo Oak", "oak@example.org"}, {3, "Cy Maple", "maple@example.org"}, s.pupils[3], {7, "Gus Gum", "s7@example.org"}}
 	s.saveRoster()
 	s.edit("by-hand.csv", "Bo Birch,00c-warm-up,,,", `$0"Well done"`)
-	s.expect("||0|", "Cy Cedar_7003")
+	s.expect("||0|", "3 students have left", "Cy Cedar_7003")
 	s.edit("by-hand.csv", "^", "\ufeff")
 	want := strings.NewReplacer("s3@example.org,Cy Cedar,00c-warm-up,,,\n", "", "oak@example.org,Bo Oak,00c-warm-up,,,\n", "").Replace(s.read("by-hand.csv"))
 	s.downloadTable()

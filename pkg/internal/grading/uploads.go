@@ -52,7 +52,7 @@ type uploader struct {
 	unrecorded map[[2]string]rules.Entry
 	// byHand has the grades with points by hand. The value is true if the student's own line replaces the grade.
 	byHand map[[2]string]bool
-	// reduced has the grades from which Canvas deducts its own late penalty.
+	// reduced has the grades from which Canvas deducts its late penalty. The value is false if it must not.
 	reduced map[[2]string]bool
 }
 
@@ -60,7 +60,10 @@ func (u *uploader) readGrades() {
 	u.entries, u.byHand, u.reduced = map[[2]string]rules.Entry{}, map[[2]string]bool{}, map[[2]string]bool{}
 	for _, r := range u.grades {
 		key := [2]string{r.Student, r.Exercise}
-		u.entries[key], u.reduced[key] = r.Entry(), r.IsLeftToCanvas
+		u.entries[key] = r.Entry()
+		if r.IsLateOnCanvas {
+			u.reduced[key] = r.IsLeftToCanvas
+		}
 		if own := u.Material.Find(r.Exercise); own != nil && own.Problem != nil { // not even its maximum is known
 			u.entries[key] = rules.Entry{State: rules.Unknown}
 		}
@@ -155,7 +158,7 @@ func (u *uploader) writeAll(kind string, sheets []collect.Table, isWanted func(e
 		u.Notices.Decide("there is no upload for %s, because no export of the gradebook has such an assignment: put the exercise's number into the assignment's name, export the gradebook, and save it in %s/gradebooks/",
 			strings.Join(slices.Compact(unexported), ", "), folder.In)
 	}
-	if absent != nil {
+	if absent != nil && (u.Book.Roster != nil || kind == "worksheet") { // a missing roster has its own decision
 		u.Notices.Decide("the upload lacks grades of %s, because no %s has a row for them and their assignment (the latest is %s): download one that has, or take those who have left off the class list",
 			strings.Join(absent, ", "), kind, sheets[0].Path)
 	}
@@ -250,7 +253,7 @@ func (u *upload) write(path string) {
 			if cell := u.choose(r, ours); cell.Text != "" {
 				cells = append(cells, cell)
 			}
-		case ours.State == rules.Earned:
+		case ours.State == rules.Earned, ours.State == rules.Missing:
 			u.Notices.Decide("%s, %s: %s has N/A, so the upload has no grade: assign it to the student and export the gradebook again, or excuse the student", r.Name, exercises, r.downloads[0].path)
 		}
 	}
@@ -289,12 +292,16 @@ func (u *upload) choose(r row, ours roster.Grade) roster.Cell {
 	}
 	theirs, cell := latest.grade, latest.Cell
 	cell.Text = ""
+	if before := u.beforePenalty(p, ours, latest); before != "" {
+		p.Shown, theirs = theirs, before
+		downloads = []shown{{path: latest.path, download: latest.download, grade: before}}
+	}
+	if !agrees(latest.grade, ours) {
+		u.questionPenalty(p, ours)
+	}
 	isForeign := theirs != "" && !slices.Contains(u.record.Ours(p), theirs)
 	isAccepted := u.record.Is(p, theirs, folder.Accepted)
 	partlyByHand, whollyByHand := u.isByHand(p.Student)
-	if last := u.record.Ours(p); isForeign && len(last) > 0 && u.isReduced(p.Student, theirs, last[len(last)-1]) {
-		theirs, isForeign = last[len(last)-1], false
-	}
 	switch {
 	case agrees(theirs, ours):
 		if isForeign && (partlyByHand || isAccepted || u.record.Is(p, theirs, folder.Kept)) {
@@ -317,13 +324,6 @@ func (u *upload) choose(r row, ours roster.Grade) roster.Cell {
 	return cell
 }
 
-// isReduced reports whether Canvas shows the grade that we last wrote, less its own late penalty.
-func (u *upload) isReduced(student, theirs, written string) bool {
-	shown, isNumber := table.Number(theirs)
-	ours, _ := table.Number(written)
-	return isNumber && shown < ours && slices.ContainsFunc(u.Exercises, func(e string) bool { return u.reduced[[2]string{student, e}] })
-}
-
 // replace returns our grade for a cell that may be overwritten, or "" if there is none to write.
 func (u *upload) replace(p folder.Place, ours roster.Grade, theirs string) string {
 	u.record.Add(p, theirs, folder.Arrived)
@@ -342,9 +342,7 @@ func (u *upload) replace(p folder.Place, ours roster.Grade, theirs string) strin
 			rules.Excused: "the student is excused: remove it on the platform, and download the table again",
 		}[ours.State]
 		text := fmt.Sprintf("%s, %s: the platform keeps the earlier %s, although %s", p.Name, strings.Join(p.Exercises, " and "), theirs, advice)
-		// An own exercise has one decision for all the grades that it makes unknown.
-		isOwn := slices.ContainsFunc(p.Exercises, func(number string) bool { return u.Material.Find(number) != nil })
-		isDecided := ours.State == rules.Pending || ours.State == rules.Unknown && isOwn
+		isDecided := ours.State == rules.Pending || ours.State == rules.Unknown // which has its own decision
 		u.Notices.Add(rules.Notice{Text: text, Decision: !isDecided})
 	} else if ours.State == rules.Excused {
 		u.Notices.Note("%s is excused from %s, so the upload has no grade: if the platform already has one, remove it there", p.Name, strings.Join(p.Exercises, " and "))

@@ -130,7 +130,7 @@ func TestNotApplicableIsNoExcuse(t *testing.T) {
 	s.expectFiles()
 	s.grades = map[int]string{2: "N/A", 4: "N/A"}
 	s.saveExport(s.pupils...)
-	s.expect("10|7|9|0", "Bo Birch, 00c")
+	s.expect("10|7|9|0", "Bo Birch, 00c", "Dev Dogwood, 00c")
 	s.expectFiles("canvas-00c.csv Ada:10 Cy:9")
 }
 

@@ -117,7 +117,7 @@ func TestWrongFiles(t *testing.T) {
 		{"a notebook after a PDF", []string{once + "a.pdf", "%PDF", again + "00c.ipynb", earning(3)}, "3|0", ""},
 		{"resubmitted as a script", []string{once + "00c.ipynb", earning(3), again + "00c.go", warmUpScript}, "|0", "a script"},
 		{"a closed archive", []string{good, earning(3), first + "final.7z", "7z"}, "|0", "cannot be opened"},
-		{"a damaged notebook", []string{good, earning(3), first + "final.ipynb", earning(10)[:60]}, "|0", "(the checks now give 3)"},
+		{"a damaged notebook", []string{good, earning(3), first + "final.ipynb", earning(10)[:60]}, "|0", "cut short"},
 		{"a damaged notebook beside full points", []string{good, earning(10), first + "final.ipynb", "{"}, "10|0", ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {

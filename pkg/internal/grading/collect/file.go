@@ -2,6 +2,7 @@ package collect
 
 import (
 	"strings"
+	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
@@ -35,6 +36,7 @@ type File struct {
 	onDisk   string // the file on the disk that is it, or holds it
 	clone    string // the git clone in which it lies, or ""
 	origin   Origin
+	packed   time.Time
 }
 
 // hasFolder reports whether the first of the last parts of the file's path is a folder on the disk.
@@ -45,7 +47,7 @@ func (f *File) hasFolder(parts []string) bool {
 
 // submission returns the file as a submission. It has a problem unless the file is a notebook.
 func (f *File) submission(kind Kind, e *exercise.Exercise) Submission {
-	s := Submission{Path: f.Path, Name: sandbox.Shown(f.Path), Kind: kind, Origin: f.origin, notebook: f.notebook, content: f.content}
+	s := Submission{Path: f.Path, Name: sandbox.Shown(f.Path), Kind: kind, Origin: f.origin, Packed: f.packed, notebook: f.notebook, content: f.content}
 	if e != nil {
 		s.Exercise = e.Name
 	}

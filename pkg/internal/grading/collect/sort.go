@@ -82,13 +82,18 @@ func (inv *Inventory) withOwners(name string, s sorter, people People, isIgnored
 		inv.refuse(place, advice, f)
 		for _, e := range s.lacking(nil) {
 			if len(inv.Refusals) > before {
-				one := (&File{Path: place}).submission(Ownerless, e)
-				one.Problem = one.Name + " is refused"
-				ownerless = append(ownerless, one)
+				ownerless = append(ownerless, standIn(place, e))
 			}
 		}
 	}
 	return owned, ownerless
+}
+
+// standIn returns the submission for a refused path that may hold anybody's work on an exercise.
+func standIn(path string, e *exercise.Exercise) Submission {
+	s := (&File{Path: path}).submission(Ownerless, e)
+	s.Problem = s.Name + " is refused"
+	return s
 }
 
 // adviceOn says what to do with a file that names no owner.
@@ -105,7 +110,7 @@ func (inv *Inventory) adviceOn(f *File, assignment string) string {
 }
 
 // checkDownload refuses a download in which most owners have only the notebook of another exercise.
-// It returns the download's submissions, none of which counts in that case.
+// It returns the download's submissions, or in that case their stand-ins.
 func (inv *Inventory) checkDownload(a *Assignment, files []*File, list []Submission) []Submission {
 	origin, owners := files[0].origin, map[string]bool{}
 	for _, s := range list {
@@ -130,12 +135,13 @@ func (inv *Inventory) checkDownload(a *Assignment, files []*File, list []Submiss
 			advice = fmt.Sprintf("most of its students have handed in %s instead: %s", number(e.Name), inv.command(files[0].topIn(filepath.Join(inv.dir, a.Name)), number(e.Name)))
 		}
 		inv.refuse(path, advice, files...)
-		for i := range list {
-			if list[i].Kind == Work {
-				list[i].Kind = Elsewhere
+		var refused []Submission
+		for _, affected := range inv.listed {
+			if affected.Name == e.Name || slices.Contains(a.Exercises, affected.Name) {
+				refused = append(refused, standIn(path, affected))
 			}
 		}
-		break
+		return refused
 	}
 	return list
 }

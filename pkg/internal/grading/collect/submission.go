@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"time"
 
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
@@ -40,6 +41,9 @@ type Submission struct {
 	Origin   Origin
 	// Problem says why there is no notebook to judge. It is empty if there is one.
 	Problem string
+
+	// Packed is when the zip that holds the file was made, in an unknown time zone. It may be zero.
+	Packed time.Time
 
 	// Repository is the folder of the student's git clone, if the file lies in one.
 	Repository string

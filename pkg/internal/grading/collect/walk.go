@@ -16,11 +16,13 @@ import (
 	"slices"
 	"strings"
 	"syscall"
+	"time"
 	"unicode/utf8"
+
+	"golang.org/x/text/encoding/charmap"
 
 	"github.com/faultline-go/faultline/pkg/internal/text/saved"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
-	"golang.org/x/text/encoding/charmap"
 )
 
 // The limits of what is read. Nothing is ever unpacked onto the disk.
@@ -207,6 +209,13 @@ func (w *walker) zip(path string, rest io.Reader, depth int) error {
 	}
 	if len(w.files) == before {
 		return errors.New("there is nothing in it")
+	}
+	last := slices.MaxFunc(archive.File, func(a, b *zip.File) int { return a.Modified.Compare(b.Modified) })
+	for _, f := range w.files[before:] {
+		f.packed = time.Time{}
+		if last.Modified.Year() > 1980 { // the format's first year stands for no date
+			f.packed = last.Modified
+		}
 	}
 	return nil
 }

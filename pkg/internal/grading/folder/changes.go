@@ -64,9 +64,10 @@ func Number(exercise string) string {
 	return number
 }
 
-// Changes describes each grade that differs from the last run's. First grades are only counted.
+// Changes describes each grade that differs from the last run's. First grades are only counted, apart from zeros for missing work.
 func (last LastRun) Changes(reports []report.Report) (changes []string) {
 	before, first := map[[2]string]result{}, map[string]int{}
+	absent := map[string][]string{}
 	for _, old := range last.Grades {
 		before[old.key()] = old
 	}
@@ -80,6 +81,9 @@ func (last LastRun) Changes(reports []report.Report) (changes []string) {
 		switch isFirst := !known || old.Points == noGrade; {
 		case isFirst && now.Points != noGrade && now.Points != unknown:
 			first[now.Exercise]++
+			if now.File == "" && !now.ByHand {
+				absent[now.Exercise] = append(absent[now.Exercise], now.Name)
+			}
 		case !isFirst && old.Points != now.Points:
 			describe(old, now.Points, reason(old, now))
 		}
@@ -90,7 +94,11 @@ func (last LastRun) Changes(reports []report.Report) (changes []string) {
 		}
 	}
 	for _, exercise := range slices.Sorted(maps.Keys(first)) {
-		changes = append(changes, fmt.Sprintf("%s: %s", Number(exercise), wording.Count(first[exercise], "new grade")))
+		text := fmt.Sprintf("%s: %s", Number(exercise), wording.Count(first[exercise], "new grade"))
+		if names := absent[exercise]; names != nil {
+			text += ", with 0 for the missing work of " + strings.Join(names, ", ")
+		}
+		changes = append(changes, text)
 	}
 	return changes
 }
@@ -130,6 +138,8 @@ func reason(old, now result) string {
 		add(old.Checks != now.Checks, "so have its checks")
 	case old.Checks != now.Checks && now.File != "":
 		add(true, "the exercise's checks have changed")
+	case settled && now.File == "":
+		add(true, "all work has been collected, and there is none from this student")
 	case settled:
 		add(true, "the missing evidence is now there")
 	case now.ByHand:
@@ -156,7 +166,7 @@ func Unsettled(reports []report.Report, now time.Time) (decisions []string) {
 			cause = fmt.Sprintf("%s has closed, and no work was found, which would give 0: download or collect the submissions once more, and then write this line under %[1]s in the course file: collected: %s",
 				number, now.Local().Format("2006-01-02 15:04"))
 		case r.Unknown != "":
-			if r.Lack == 0 && len(r.Checks) > 0 && !r.Broken {
+			if r.Lack == 0 && len(r.Checks) > 0 && !r.Broken && r.Own.Fingerprint != "" {
 				name += fmt.Sprintf(" (the checks now give %d)", r.Score)
 			}
 		case r.Untouched && !r.ByHand:

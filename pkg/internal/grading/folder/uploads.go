@@ -12,7 +12,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/system/convert"
 )
 
-var uploadColumns = []string{"student", "exercise", "table", "grade", "status", "name", "seen", "run", "downloads"}
+var uploadColumns = []string{"student", "exercise", "table", "grade", "status", "name", "seen", "run", "downloads", "shown"}
 
 // Status says what has happened to a grade on the platform.
 type Status string
@@ -43,6 +43,8 @@ type Place struct {
 	// the run read. Both are empty in lines from commit 7866d0fa.
 	Run       string
 	Downloads []string
+	// Shown is what remains of the grade after Canvas's late penalty, or "".
+	Shown string
 }
 
 // Download has the evidence of when a platform's table was downloaded. Its times have the form of
@@ -114,6 +116,7 @@ func (f Folder) Uploads(present func(id string) string) (u *Uploads, err error) 
 		line := upload{status: Status(table.Fold(cell("status"))), grade: Normal(strings.TrimSuffix(text, unit))}
 		line.Place = Place{Student: present(table.ID(cell("student"))), Table: table.Fold(cell("table")), Exercises: strings.Fields(strings.ToLower(cell("exercise")))}
 		line.Seen, line.Run, line.Downloads = cell("seen"), cell("run"), strings.Fields(cell("downloads"))
+		line.Shown = Normal(strings.TrimSuffix(cell("shown"), unit))
 		if len(line.Exercises) > 0 && !slices.Contains([]Status{Written, Arrived, Kept, Accepted, Replaceable}, line.status) {
 			return fmt.Errorf("the status is %q: write %s to let Faultline's grade count, or undo the change", cell("status"), Replaceable)
 		}
@@ -169,6 +172,24 @@ func (u *Uploads) Stored(p Place, shown string, decimals int, graded string) (st
 		}
 	}
 	return cmp.Or(stored, shown)
+}
+
+// BeforePenalty returns our grade from which Canvas has deducted its late penalty to get the shown
+// one, or "" if there is none. IsPenalty reports whether a penalty can explain the difference.
+func (u *Uploads) BeforePenalty(p Place, shown string, d Download, isPenalty func(ours string) bool) string {
+	lines, last := u.ourLines(p), u.lastSeen(p)
+	if lines == nil || u.Is(p, shown, Kept) {
+		return ""
+	}
+	written := lines[len(lines)-1]
+	isNew := d.isAfter(written) && (last.Shown == "" || last.grade != written.grade)
+	switch isUnchanged := shown == last.Shown; {
+	case isNew && (!isUnchanged || shown == "0") && isPenalty(written.grade):
+		return written.grade
+	case isUnchanged:
+		return last.grade
+	}
+	return ""
 }
 
 // MayHaveChanged reports whether an upload may have replaced the grade that a download shows.
@@ -248,15 +269,21 @@ func (u *Uploads) Add(p Place, grade string, status Status) {
 	case grade == "",
 		status == Written && len(ours) > 0 && ours[len(ours)-1] == grade,
 		status == Arrived && !slices.Contains(ours, grade),
-		u.Is(p, grade, status):
+		u.Is(p, grade, status) && (p.Shown == "" || p.Shown == u.lastSeen(p).Shown):
 		return
+	}
+	shown := ""
+	if status != Arrived {
+		p.Shown = ""
+	} else if p.Shown != "" {
+		shown = p.Shown + unit
 	}
 	u.lines[p.Student] = append(u.lines[p.Student], upload{p, grade, status})
 	if grade != rules.ExcusedText {
 		grade += unit
 	}
 	u.added = append(u.added, []string{table.ProtectID(p.Student), strings.Join(p.Exercises, " "), p.Table, grade, string(status),
-		p.Name, p.Seen, p.Run, strings.Join(p.Downloads, " ")})
+		p.Name, p.Seen, p.Run, strings.Join(p.Downloads, " "), shown})
 }
 
 // Save writes the added lines, and any columns that the table lacks for them.

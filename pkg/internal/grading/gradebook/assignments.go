@@ -42,14 +42,14 @@ func (b *Book) merge(a *assignment) {
 	seen, first := map[string]bool{}, map[string]collect.Table{}
 	for _, sheet := range a.sheets {
 		for _, e := range sheet.List.Worksheet() {
-			if seen[e.Student.ID] {
+			if seen[e.Number] {
 				continue
 			}
-			seen[e.Student.ID], a.rows = true, append(a.rows, row{e, sheet})
+			seen[e.Number], a.rows = true, append(a.rows, row{e, sheet})
 			// Moodle gives a student a new number in each assignment.
 			who, listed := b.onList(e.Student, sheet.List)
 			if other, twice := first[who.ID]; listed && twice && other.Path != sheet.Path {
-				a.conflict = fmt.Sprintf("%s and %s are the worksheets of different assignments: move one of them, and its download, into another folder", other.Path, sheet.Path)
+				a.conflict = fmt.Sprintf("%s and %s are the worksheets of different assignments: move one of them, and its download, into its own folder, such as %s-2", other.Path, sheet.Path, a.Name)
 			}
 			if listed {
 				first[who.ID] = sheet
@@ -60,6 +60,32 @@ func (b *Book) merge(a *assignment) {
 		b.warn("%s", a.conflict)
 		a.sheets, a.rows = nil, nil
 	}
+}
+
+// regrouped returns a doubt for each student who has changed groups after one of the two had handed in
+// an exercise. A worksheet has the groups of the day of its download, also for an old assignment.
+func (b *Book) regrouped(exercise string) map[string]string {
+	doubts := map[string]string{}
+	for _, a := range b.assignmentsOf(exercise) {
+		latest := map[string]row{}
+		for _, r := range a.rows {
+			latest[r.Number] = r
+		}
+		for _, sheet := range a.sheets {
+			hasWork := map[string]bool{} // by group
+			for _, e := range sheet.List.Worksheet() {
+				hasWork[e.Group] = hasWork[e.Group] || !e.Student.HandedIn.IsZero()
+			}
+			for _, e := range sheet.List.Worksheet() {
+				now := latest[e.Number]
+				if e.Group != "" && now.Group != e.Group && (hasWork[e.Group] || hasWork[now.Group]) {
+					doubts[b.participant(now).ID] = fmt.Sprintf("%s has the student in the group %q, and %s in %q; give points by hand, or remove the worksheet with the wrong group",
+						sheet.Path, e.Group, now.sheet.Path, now.Group)
+				}
+			}
+		}
+	}
+	return doubts
 }
 
 // HasConflict reports whether some folder has the worksheets of several assignments.
@@ -99,7 +125,7 @@ func (a *assignment) rowsOf(o collect.Origin) (rows []row) {
 			break
 		}
 		if entries := sheet.List.Submitters(o.Owner()); len(entries) > 0 {
-			isOwn := func(r row) bool { return r.Student.ID == entries[0].Student.ID }
+			isOwn := func(r row) bool { return r.Number == entries[0].Number }
 			if group := entries[0].Group; group != "" {
 				isOwn = func(r row) bool { return r.Group == group }
 			}
@@ -121,7 +147,7 @@ func (a *assignment) timesOf(rows []row) (times []time.Time) {
 	for _, s := range a.sheets {
 		var last time.Time
 		for _, e := range s.List.Worksheet() {
-			isOwn := func(r row) bool { return r.Student.ID == e.Student.ID }
+			isOwn := func(r row) bool { return r.Number == e.Number }
 			if !e.Reopened && e.Student.HandedIn.After(last) && slices.ContainsFunc(rows, isOwn) {
 				last = e.Student.HandedIn
 			}
@@ -161,7 +187,7 @@ func IsOlder(x, y collect.Table) bool {
 func age(sheet, other *roster.List) []int64 {
 	var last, times, gradings, dues int64
 	for _, e := range sheet.Worksheet() {
-		if _, shared := other.Named(e.Student.ID); shared {
+		if _, shared := other.Named("#" + e.Number); shared {
 			at, graded := max(0, e.Student.HandedIn.Unix()), max(0, e.Graded.Unix())
 			last, times, gradings = max(last, at, graded), times+at, gradings+graded
 			dues += max(0, e.Student.Due.Unix())

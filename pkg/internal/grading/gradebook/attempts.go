@@ -12,6 +12,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/grading/roster"
 	"github.com/faultline-go/faultline/pkg/internal/grading/rules"
 	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
+	"github.com/faultline-go/faultline/pkg/internal/grading/table"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 )
 
@@ -142,6 +143,7 @@ func (b *Book) personOf(w *Attempt) person {
 		return person{Student: b.canonical(roster.Student{ID: sandbox.Shown(o.Owner())})}
 	}
 	if o.Platform == collect.Canvas && !b.isCalledBy(who, o.Name) && !b.isInTeam(who.ID) {
+		w.MayBeGroup = true
 		w.doubt("%q belongs to %s by its number, but has another name: if that is a group, list its members under teams in the course file, and otherwise add it to renamed", o.Owner(), who)
 	}
 	return person{Student: who, listed: true}
@@ -176,8 +178,18 @@ func (b *Book) People() collect.People {
 	if b.Roster == nil {
 		return nil
 	}
+	bearers := map[string][]string{} // the IDs of those who have a first or last name
+	for _, s := range b.Enrolled.Students {
+		for word := range strings.FieldsSeq(s.First + " " + s.Last) {
+			bearers[table.Fold(word)] = append(bearers[table.Fold(word)], s.ID)
+		}
+	}
 	return func(o collect.Origin) bool {
-		_, found, _ := b.Roster.Find(o.Owner())
+		who, found, _ := b.Roster.Find(o.Owner())
+		isOther := func(id string) bool { return id != who.ID }
+		if o.Platform == "" && !sameName(who.ID, o.Name) && slices.ContainsFunc(bearers[table.Fold(o.Name)], isOther) {
+			found = false // "ben" may be one student's login, and another's name
+		}
 		return found || b.teamCalled(o.Name) != nil || o.Platform == collect.Canvas && slices.ContainsFunc(b.Exports, func(t collect.Table) bool {
 			_, found, _ := t.List.Find(o.Owner())
 			return found

@@ -67,7 +67,9 @@ func TestARecordKeepsTheTimeOfAReplacedFile(test *testing.T) {
 func TestADownloadAndAWorksheetOfDifferentDays(test *testing.T) {
 	t := moodleTerm(test)
 	t.write("week1.csv", timesOf(onTime, onTime, "-"))
-	t.expect("04b", "70|100|", "it seems older than the download")
+	t.expect("04b", "||", "older than the download")
+	t.write("week1.csv", timesOf(onTime, onTime, late))
+	t.expect("04b", "70|100|70")
 	t.write("week1.csv", timesOf("Tuesday, 3 November 2026, 9:15 PM", late, late))
 	t.expect("04b", "|100|70", "it lists a later submission on 2026-11-03 21:15")
 	t.download("again", 70, 100, 100)

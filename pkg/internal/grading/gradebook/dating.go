@@ -33,14 +33,19 @@ func (b *Book) dateWork() {
 		b.date(&b.Attempts[i])
 	}
 	var lacking []Attempt
+	stale := staleSheets(submissions)
 	for _, s := range submissions {
-		lacking = append(lacking, b.dateVersions(s)...)
+		lacking = append(lacking, b.dateVersions(s, stale)...)
 		s.addMarkers()
 	}
 	b.doubtUnclearTimes()
 	b.doubtSharedTimes()
 	b.Attempts = append(b.Attempts, lacking...)
 }
+
+const fromWorksheet = "according to Moodle's worksheet"
+
+const staleSheet = "the worksheet is older than the download, so the work may have changed since; download the worksheet again"
 
 // noWorksheet is the reason for each grade that is unknown because a download from Moodle lacks its worksheet.
 const noWorksheet = "no grading worksheet with Moodle's times and extensions was found for this work; download it into the assignment's folder"
@@ -112,7 +117,7 @@ func (b *Book) submissions() (all []*submission) {
 		if len(w.rows) == 0 || w.Empty {
 			continue
 		}
-		key := place{w.assignment, w.rows[0].Student.ID}
+		key := place{w.assignment, w.rows[0].Number}
 		if byPlace[key] == nil {
 			byPlace[key] = &submission{assignment: w.assignment, times: w.assignment.timesOf(w.rows)}
 			all = append(all, byPlace[key])
@@ -147,7 +152,7 @@ func (s *submission) addMarkers() {
 		}
 	}
 	for _, w := range s.files {
-		if w.When.Evidence == rules.Exact && w.When.At.Equal(last) && !w.Elsewhere && !w.Resit {
+		if w.When.Evidence == rules.Exact && w.When.At.Equal(last) && !w.Elsewhere && !w.Resit && !s.assignment.IsResit {
 			w.When.Marker = marker
 		}
 	}
@@ -188,19 +193,28 @@ func (b *Book) unusedTimes(a *assignment, owner string, times []time.Time) []tim
 
 // dateVersions shares the worksheets' times among the versions of a submission. It returns
 // attempts that stand for a version which no download has.
-func (b *Book) dateVersions(s *submission) []Attempt {
+func (b *Book) dateVersions(s *submission, stale map[pairing]bool) []Attempt {
 	if len(s.times) == 0 || slices.ContainsFunc(s.files[0].rows, func(r row) bool { return isUnreadable(r) && r.Student.HandedIn.IsZero() }) {
 		return nil
 	}
 	downloads := s.downloads()
 	versions, times := b.undated(downloads), b.unusedTimes(s.assignment, s.files[0].owner, s.times)
+	if len(times) > 0 {
+		versions = withoutReplaced(versions, times[0])
+	}
 	files := slices.Concat(versions...)
 	switch {
 	case len(versions) == 0:
-		return b.laterVersion(s, times, len(downloads))
+		return b.laterVersion(s, times, downloads)
+	case len(versions) == 1 && len(times) == 1 && !slices.ContainsFunc(files, func(w *Attempt) bool { return !stale[w.pairing()] }):
+		for _, w := range files {
+			w.setRange(times[0], b.Now, staleSheet)
+			w.When.Lack = rules.NoWorksheet
+		}
+		return nil
 	case len(versions) == 1 && len(times) == 1:
 		for _, w := range files {
-			w.setTime(times[0], byList, "according to the "+byList)
+			w.setTime(times[0], byList, fromWorksheet)
 			if !slices.ContainsFunc(w.rows, isUnreadable) {
 				w.described = times[0]
 			}
@@ -246,7 +260,7 @@ func worstOfEach(versions [][]*Attempt) (worst []*Attempt) {
 
 // laterVersion handles a worksheet whose time is after that of every file. If there is a
 // download for each time, the student has handed in the same files again.
-func (b *Book) laterVersion(s *submission, unused []time.Time, downloads int) (lacking []Attempt) {
+func (b *Book) laterVersion(s *submission, unused []time.Time, downloads [][]*Attempt) (lacking []Attempt) {
 	if len(unused) == 0 || b.isIrrelevant(s.files[0].owner) {
 		return nil
 	}
@@ -265,7 +279,8 @@ func (b *Book) laterVersion(s *submission, unused []time.Time, downloads int) (l
 			w.changed = last
 		}
 	}
-	if downloads >= len(known)+len(unused) {
+	isRecent := slices.ContainsFunc(s.files, func(w *Attempt) bool { return !w.isPackedBefore(last) })
+	if isRecent && len(downloads) >= len(known)+len(unused) {
 		b.note("the worksheet lists a later submission by %s on %s, but the downloads have no new file, so the earlier time counts", b.nameOf(*first), rules.Minute(last))
 		return nil
 	}

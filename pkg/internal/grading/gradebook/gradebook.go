@@ -61,6 +61,7 @@ type Book struct {
 
 	assigned []string // the exercises in which the class gets a result
 	rules    rules.Rules
+	course   rules.Course     // their index
 	ownCode  []rules.Exercise // the columns for questions on own code
 }
 
@@ -108,7 +109,7 @@ func (b *Book) Read(submissions []collect.Submission, verdicts []verdict.Verdict
 			b.assigned = append(b.assigned, e)
 		}
 	}
-	b.rules = b.stateRules()
+	b.updateRules()
 	b.warnOfUnusedNames()
 	b.warnOfIdleLines()
 	b.addOwnCode()
@@ -118,9 +119,17 @@ func (b *Book) Read(submissions []collect.Submission, verdicts []verdict.Verdict
 func (b *Book) Expect(exercise string) {
 	if slices.Contains(b.Course.Names(), exercise) && !b.IsAssigned(exercise) {
 		b.assigned = append(b.assigned, exercise)
-		b.rules = b.stateRules()
+		b.updateRules()
 	}
 }
+
+func (b *Book) updateRules() {
+	b.rules = b.stateRules()
+	b.course = b.rules.Index()
+}
+
+// Term returns a student's dates in an exercise.
+func (b *Book) Term(student, exercise string) rules.Term { return b.course.Term(student, exercise) }
 
 // IsAssigned reports whether the class gets a result in an exercise: it is due, or there is work on it.
 func (b *Book) IsAssigned(exercise string) bool { return slices.Contains(b.assigned, exercise) }

@@ -117,6 +117,8 @@ func (b *Book) stateRules() rules.Rules {
 	for _, listed := range b.Course.Exercises {
 		e := listed.Rule(b.Most(listed.Name))
 		e.Assigned = b.IsAssigned(e.Name)
+		e.LacksDownload = b.lacksDownload(e.Name)
+		e.Regrouped = b.regrouped(e.Name)
 		policy.Exercises = append(policy.Exercises, e)
 		b.addWorksheets(&policy, e.Name)
 	}
@@ -152,6 +154,18 @@ func (b *Book) stateRules() rules.Rules {
 		}
 	}
 	return policy
+}
+
+// lacksDownload reports whether an exercise has no work at all, or none from the class's platform.
+// A worksheet shows who has handed in, so it takes the place of a download.
+func (b *Book) lacksDownload(exercise string) bool {
+	hasPlatform := len(b.Exports) > 0 || slices.ContainsFunc(b.assignments, func(a *assignment) bool { return a.sheets != nil })
+	isMailed := !hasPlatform || b.Course.Listed(exercise).Punctual
+	return b.Sheets(exercise) == nil && !slices.ContainsFunc(b.Attempts, func(w Attempt) bool {
+		s := w.Submission
+		isCollected := isMailed || s.Origin.Platform != "" || s.Repository != "" || s.Assignment == ""
+		return w.Exercise == exercise && s.Path != "" && !w.Elsewhere && isCollected
+	})
 }
 
 // due returns an exercise's deadline, or else its closing time.

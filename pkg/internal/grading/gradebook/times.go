@@ -72,7 +72,12 @@ func (w Attempt) isDatable() bool {
 
 // needsTime reports whether a time from the instructor could change what some work earns.
 func (b *Book) needsTime(w Attempt) bool {
-	isSettled := w.When.Evidence == rules.Exact || w.When.Evidence == rules.Punctual || w.When.Evidence == rules.Late && b.Course.LateBy == rules.ByCanvas && !w.isQuiz()
+	isSettled := w.When.Evidence == rules.Exact || w.When.Evidence == rules.Punctual
+	if w.When.Evidence == rules.Late && !w.isQuiz() {
+		isSettled = !slices.ContainsFunc(b.course.Owners(w.Attempt, w.Exercise), func(student string) bool {
+			return !b.Term(student, w.Exercise).IsLeftToCanvas()
+		})
+	}
 	return !isSettled && b.dated(w.Exercise) && w.Problem == "" && !w.Verdict.Untouched
 }
 

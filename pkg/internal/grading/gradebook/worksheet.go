@@ -82,12 +82,12 @@ func (b *Book) addUndownloaded() {
 		found := map[string]bool{} // by participant
 		for _, w := range b.Attempts {
 			for _, r := range w.rows {
-				found[r.Student.ID] = found[r.Student.ID] || w.assignment == a && !w.Empty
+				found[r.Number] = found[r.Number] || w.assignment == a && w.Submission.Kind != collect.Empty
 			}
 		}
 		for _, r := range a.rows {
 			at, who := r.Student.HandedIn, b.participant(r)
-			if found[r.Student.ID] || at.IsZero() && !r.Reopened || r.Draft || !who.listed && b.Roster != nil {
+			if found[r.Number] || at.IsZero() && !r.Reopened || r.Draft || !who.listed && b.Roster != nil {
 				continue
 			}
 			b.people.add(who)
@@ -112,6 +112,6 @@ func (b *Book) addUndownloaded() {
 func undownloaded(exercise string, at time.Time, problem string) Attempt {
 	w := Attempt{Attempt: rules.Attempt{Name: "the worksheet", Exercise: exercise, Problem: problem}}
 	w.Verdict.Error = "the download has no file"
-	w.setTime(at, byList, "according to the "+byList)
+	w.setTime(at, byList, fromWorksheet)
 	return w
 }

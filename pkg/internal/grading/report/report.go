@@ -51,6 +51,8 @@ type Report struct {
 	Missing bool `json:"-"`
 	// IsLeftToCanvas reports that Canvas will still deduct its late penalty.
 	IsLeftToCanvas bool `json:"-"`
+	// IsLateOnCanvas reports that Canvas will do so even if the points are final.
+	IsLateOnCanvas bool `json:"-"`
 }
 
 // OfNotebook returns the report on a submission that is judged without a class's rules.
@@ -68,7 +70,7 @@ func OfGrades(book *gradebook.Book, marks gradebook.Marks) []Report {
 }
 
 func ofGrade(book *gradebook.Book, g rules.Grade) Report {
-	r := Report{Student: g.Student, Who: book.Who(g.Student), Team: g.Team, Due: g.Due, Missing: g.Missing}
+	r := Report{Student: g.Student, Who: book.Who(g.Student), Team: g.Team, Due: g.Due, Missing: g.Missing, IsLateOnCanvas: g.IsLateOnCanvas}
 	result := g.Results[g.Best]
 	if r.Error = "nothing was handed in"; result.Attempt >= 0 {
 		w := book.Attempts[result.Attempt]

@@ -12,6 +12,8 @@ import (
 // Entry is a student's row in Moodle's grading worksheet, which describes one assignment.
 type Entry struct {
 	Student Student
+	// Number is the participant's, which is the same in each language.
+	Number string
 	// Folder is how Moodle's names for the student's own files begin, such as "Anna Lee_102".
 	Folder string
 	// Group is set if the assignment is handed in by groups.
@@ -119,8 +121,8 @@ func (l *List) readWorksheet() {
 	}
 	l.groups = map[string][]int{}
 	for i, row := range l.rows {
-		e := Entry{Student: l.Students[i], Graded: dates.Exact(t.cell(row, gradedAt))}
-		e.Folder = strings.ReplaceAll(e.Student.String(), "_", " ") + "_" + l.numberIn(row)
+		e := Entry{Student: l.Students[i], Number: l.numberIn(row), Graded: dates.Exact(t.cell(row, gradedAt))}
+		e.Folder = strings.ReplaceAll(e.Student.String(), "_", " ") + "_" + e.Number
 		e.Student.HandedIn = e.readDate(t.cell(row, handedIn))
 		e.Student.Due = e.readDate(t.cell(row, dueDate))
 		e.readStatus(t.cell(row, status))

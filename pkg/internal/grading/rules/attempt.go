@@ -15,6 +15,8 @@ type Attempt struct {
 	Stranger bool
 	// Candidates, if there are any, are the only students who may be that stranger.
 	Candidates []string
+	// MayBeGroup reports that the attempt may also be the work of other students.
+	MayBeGroup bool
 
 	// Exercise is empty if it is unknown.
 	Exercise string

@@ -58,6 +58,9 @@ type Grade struct {
 	Best int
 	// Missing reports that the student has handed in no work.
 	Missing bool
+	// IsLateOnCanvas reports that Canvas will deduct its penalty from any grade, because the
+	// course file leaves that to it, and it marks one of the attempts as late.
+	IsLateOnCanvas bool
 	// Collected is the evidence for a 0 for missing work: the instructor had all work until then.
 	Collected time.Time
 }
@@ -97,7 +100,7 @@ func Grades(rules Rules, attempts []Attempt) []Grade {
 	}
 	var doubtful []int
 	for i, a := range attempts {
-		if !a.Empty && (a.Stranger || a.Exercise == "") {
+		if !a.Empty && (a.Stranger || a.MayBeGroup || a.Exercise == "") {
 			doubtful = append(doubtful, i)
 		}
 		if a.Exercise != "" && a.Student+a.Team != "" {
@@ -127,6 +130,9 @@ func (c Course) grade(student string, e Exercise, attempts []Attempt, own, doubt
 	g := Grade{Student: student, Exercise: e.Name, Team: c.teamOf(student, e).Name, Due: term.Due}
 	var clues []int
 	for _, i := range own {
+		if attempts[i].When.Marker == CanvasLate && c.LateBy == ByCanvas {
+			g.IsLateOnCanvas = true
+		}
 		if a := attempts[i]; a.Clue {
 			clues = append(clues, i)
 		} else if !a.Empty {
@@ -149,6 +155,10 @@ func (c Course) grade(student string, e Exercise, attempts []Attempt, own, doubt
 	}
 	for i := range g.Results {
 		r := &g.Results[i]
+		if why := e.Regrouped[student]; why != "" {
+			g.Pending = false
+			r.Points, r.Unknown, r.Lack = Range{0, e.Points}, why, 0
+		}
 		if c.byHand(r, g); r.ByHand != "" {
 			g.Pending = false
 		}
@@ -214,6 +224,8 @@ func (c Course) absence(g *Grade, e Exercise, attempts []Attempt, own, doubtful 
 		return unknown(term.doubt, NoWorksheet)
 	case e.Collected.Truncate(time.Minute).Before(closes.Truncate(time.Minute)):
 		return unknown("nothing was found, but the course file does not say that the work was collected after the closing", NoDownload)
+	case e.LacksDownload:
+		return unknown("nothing was found, but the assignment's folder has no download; put it there, or give 0 by hand", 0)
 	}
 	g.Collected = e.Collected
 	return r
@@ -284,7 +296,7 @@ func (c Course) suspects(student string, e Exercise, attempts []Attempt, doubtfu
 		case a.Exercise == "" && a.Student+a.Team != "" && slices.Contains(c.Owners(a, e.Name), student):
 			return []int{i}
 		case a.Candidates != nil && !slices.Contains(a.Candidates, student):
-		case a.Stranger && len(found) <= maxSuspects && (a.Exercise == "" || a.Exercise == e.Name):
+		case (a.Stranger || a.MayBeGroup) && len(found) <= maxSuspects && (a.Exercise == "" || a.Exercise == e.Name):
 			if !slices.ContainsFunc(found, func(j int) bool { return attempts[j].Student == a.Student }) {
 				found = append(found, i)
 			}
@@ -307,6 +319,9 @@ func suspicion(attempts []Attempt, suspects []int) string {
 	}
 	if a.Student+a.Team == "" {
 		return fmt.Sprintf("nothing was found, but %s is refused, and may hold this work", a.Name)
+	}
+	if a.MayBeGroup {
+		return fmt.Sprintf("nothing was found, but %s may be the work of this student's group; list the groups under teams in the course file", a.Name)
 	}
 	if a.Candidates != nil {
 		return fmt.Sprintf("nothing was found, but %s may be this work under another name; if it is, download the platform's table again or add the student to renamed in the course file; if not, give 0 or EX by hand", files)
@@ -373,7 +388,7 @@ func (r *Result) giveByHand(marks []Mark, judged bool) {
 		r.ByHand = "Given by hand."
 	}
 	r.Points, r.Penalty, r.Lateness = exactly(max(0, change.Points)), 0, ""
-	r.Written = WrittenResult{}
+	r.Written, r.IsLeftToCanvas = WrittenResult{}, false
 }
 
 // ExactScore returns the sentence that gives a score's fraction in formats with only whole points.

@@ -2,6 +2,7 @@ package rules
 
 import (
 	"fmt"
+	"math"
 	"strconv"
 	"strings"
 	"time"
@@ -52,6 +53,21 @@ func (t Term) forDays(days int) float64 {
 	return min(float64(days)*t.percentPerDay/100, 1) * t.points
 }
 
+// IsLeftToCanvas reports whether Canvas deducts the late penalty. It cannot know of an extension in the course file.
+func (t Term) IsLeftToCanvas() bool { return t.lateBy == ByCanvas && !t.extended }
+
+// IsPenalty reports whether some number of late days before the closing costs a share of the points.
+// Without a rate, any share may be a penalty. If isAtLeast is set, the share is only a lower bound.
+func (t Term) IsPenalty(share float64, isAtLeast bool) bool {
+	if t.percentPerDay == 0 {
+		return true
+	}
+	const rounding = 0.02
+	days := 100 * share / t.percentPerDay
+	isWhole := math.Abs(days-math.Round(days)) < rounding
+	return (isWhole || isAtLeast) && (t.closes.IsZero() || days < float64(DaysLate(t.Due, t.closes))+rounding)
+}
+
 // charge is what lateness costs an attempt.
 type charge struct {
 	penalty Range
@@ -66,7 +82,7 @@ type charge struct {
 // charge returns what an attempt loses. The range covers every time and deadline that the evidence allows.
 func (t Term) charge(a Attempt) charge {
 	w := a.When
-	if w.Marker == CanvasLate && t.lateBy == ByCanvas {
+	if w.Marker == CanvasLate && t.IsLeftToCanvas() {
 		return t.leaveToCanvas(w)
 	}
 	c := t.chargeTime(w)

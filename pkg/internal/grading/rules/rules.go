@@ -36,6 +36,10 @@ type Exercise struct {
 	Individual bool
 	// Collected is the time until which the instructor has collected all work.
 	Collected time.Time
+	// LacksDownload reports that nothing shows that the work was collected, whatever Collected says.
+	LacksDownload bool
+	// Regrouped says, by student, why it is not known in which group the student has worked.
+	Regrouped map[string]string
 }
 
 // These are the values of [Rules.LateBy].
