@@ -1,10 +1,12 @@
 package cli
 
 import (
+	"context"
 	"flag"
 	"fmt"
 	"io"
 	"io/fs"
+	"strings"
 	"syscall"
 	"testing"
 
@@ -48,5 +50,12 @@ func TestAFullDiskGetsARemedy(t *testing.T) {
 	root := &cobra.Command{RunE: func(*cobra.Command, []string) error { return full }}
 	if got, want := fmt.Sprint(runCommand(root, []string{}, io.Discard, io.Discard)), full.Error()+": free some space there and run this again"; got != want {
 		t.Errorf("got %s, want %s", got, want)
+	}
+}
+
+func TestAnInterruptionIsExplained(t *testing.T) {
+	root := &cobra.Command{RunE: func(*cobra.Command, []string) error { return context.Canceled }}
+	if err := runCommand(root, []string{}, io.Discard, io.Discard); err == nil || !strings.Contains(err.Error(), "interrupted") {
+		t.Errorf("the error is %v", err)
 	}
 }

@@ -184,3 +184,13 @@ func TestAWorksheetThatLacksOneSubmissionDatesNoOther(test *testing.T) {
 	t.put(inMoodle("Student B_2", "04b"), 100)
 	t.expect("04b", "|", "download the worksheet again")
 }
+
+func TestAResitSettlesACopiedQuizOnMoodle(test *testing.T) {
+	t := quizTerm(test)
+	t.write("quiz.csv", worksheet([5]string{"1", "A", submitted, onTime}, [5]string{"2", "B", submitted, onTime}, [5]string{"7", "C", "No submission", "-"}))
+	t.answer("quiz/"+inMoodle("Student A_1", firstQuiz), "A", 80)
+	t.answer("quiz/"+inMoodle("Student B_2", firstQuiz), "A", 80)
+	t.write("in/00b-resit/sheet.csv", worksheet([5]string{"52", "B", submitted, resitDay}))
+	t.answer("00b-resit/"+inMoodle("Student B_52", resitQuiz), "B", 72)
+	t.expect("00b", "80|72|0")
+}
