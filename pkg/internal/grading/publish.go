@@ -62,7 +62,7 @@ func (c *Class) summary() Summary {
 	}
 	s.Changes = append(s.Changes, last.Changes(c.Reports)...)
 	var notices rules.Notices
-	if len(left) > 2 && 4*len(left) > len(c.Book.Enrolled.Students) {
+	if len(left) > 1 && 4*len(left) > len(c.Book.Enrolled.Students) {
 		notices.Decide("%d students have left the class list: if they are another section, save a list of the whole class as the roster", len(left))
 	}
 	notices.Add(c.MaterialNotices...)

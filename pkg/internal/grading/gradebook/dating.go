@@ -275,7 +275,10 @@ func (b *Book) laterVersion(s *submission, unused []time.Time, downloads [][]*At
 		}
 	}
 	for _, w := range s.files {
-		if w.recorded && w.When.At.Unix() == slices.Max(slices.Collect(maps.Keys(known))) {
+		isProven := slices.ContainsFunc(s.files, func(other *Attempt) bool {
+			return other.Submission.Content() == w.Submission.Content() && other.isPackedBefore(last)
+		})
+		if w.recorded && !isProven && w.When.At.Unix() == slices.Max(slices.Collect(maps.Keys(known))) {
 			w.changed = last
 		}
 	}

@@ -66,7 +66,7 @@ func (b *Book) Receipts() []Receipt {
 func (b *Book) addLost() {
 	present, byFile := map[receiptKey]bool{}, map[[2]string]bool{}
 	for _, w := range b.Attempts {
-		if r, ok := w.receipt(); ok {
+		if r, ok := w.receipt(); ok || w.Empty && w.author != nil { // a classmate's quiz is there, but earns nothing
 			present[b.keyOf(r)], byFile[[2]string{r.File, r.Content}] = true, true
 		}
 	}

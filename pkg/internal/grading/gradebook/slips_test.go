@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -193,4 +194,27 @@ func TestAResitSettlesACopiedQuizOnMoodle(test *testing.T) {
 	t.write("in/00b-resit/sheet.csv", worksheet([5]string{"52", "B", submitted, resitDay}))
 	t.answer("00b-resit/"+inMoodle("Student B_52", resitQuiz), "B", 72)
 	t.expect("00b", "80|72|0")
+}
+
+func TestATypedTimeOfAnEarlierZipIsNotContradicted(test *testing.T) {
+	t := newTerm(test)
+	t.list = "name\nStudent A\n"
+	t.pack("first.zip", noon(4), 100)
+	t.pack("second.zip", noon(7), 100)
+	t.write("in/04b/sheet.csv", worksheet([5]string{"1", "A", submitted, late}))
+	t.expect("04b", "", "look up its own time")
+	t.enter("first.zip", noon(2))
+	t.expect("04b", "100")
+	t.expectNoDecision()
+}
+
+func TestACopiedQuizIsNotGoneOnceAResitIsSet(test *testing.T) {
+	t := quizTerm(test)
+	withResit := t.course
+	t.course = regexp.MustCompile(`(?s)resits:.*?\}\]?`).ReplaceAllString(withResit, "")
+	t.answer("A/"+firstQuiz, "A", 100)
+	t.answer("B/"+firstQuiz, "A", 100)
+	t.expect("00b", "100||0")
+	t.course = withResit
+	t.expect("00b", "100|0|0")
 }

@@ -54,7 +54,7 @@ func withoutReplaced(versions [][]*Attempt, first time.Time) (rest [][]*Attempt)
 			continue
 		}
 		for _, w := range files {
-			w.setRange(time.Time{}, files[i].Submission.Packed.Add(anyZone), "the worksheet dates a change after this download; look up the time in Moodle's logs, and enter it in times.csv")
+			w.setRange(time.Time{}, files[i].Submission.Packed.Add(anyZone), "this notebook was first downloaded before the worksheet's time; look up its own time in Moodle's logs, and enter it in times.csv")
 		}
 	}
 	return rest
