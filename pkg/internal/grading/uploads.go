@@ -203,11 +203,12 @@ func isOutdated(t, latest collect.Table) bool {
 }
 
 func rowOf(r report.Report, roster, list *roster.List) (roster.Student, bool) {
-	if roster != nil && r.Who.ID != "" {
-		return list.Same(r.Who, roster)
-	}
-	if entries := list.Submitters(r.From.Origin.Owner()); len(entries) == 1 && roster != nil {
+	entries := list.Submitters(r.From.Origin.Owner())
+	switch isListed := roster != nil && r.Who.ID != ""; {
+	case len(entries) == 1 && roster != nil && (!isListed || gradebook.IsAnonymous(entries[0])):
 		return entries[0].Student, true
+	case isListed:
+		return list.Same(r.Who, roster)
 	}
 	return list.Named(r.Student)
 }
