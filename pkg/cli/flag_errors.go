@@ -43,26 +43,23 @@ func explainName(cmd *cobra.Command, err *pflag.NotExistError) error {
 
 // explainValue replaces Go's message about a flag's value with one that says what the flag takes.
 func explainValue(err *pflag.InvalidValueError) error {
-	// Flags from the standard package flag have errors of their own, which it does not export.
-	is := func(target error, standard string) bool {
-		return errors.Is(err, target) || err.Unwrap().Error() == standard
-	}
 	var want string
+	_, asInteger := strconv.ParseInt(err.GetValue(), 0, 64)
 	switch kind := err.GetFlag().Value.Type(); {
 	case kind == "duration":
 		want = "a duration with a unit, such as 90s or 5m"
-	case is(strconv.ErrRange, "value out of range"):
-		want = "a number with fewer digits"
-	case !is(strconv.ErrSyntax, "parse error"):
-		return err
 	case kind == "bool":
 		want = "true or false"
+	case kind == "float64":
+		want = "a number, such as 0.5"
+	case !strings.HasPrefix(strings.TrimPrefix(kind, "u"), "int"):
+		return err
+	case errors.Is(asInteger, strconv.ErrRange):
+		want = "a number with fewer digits"
 	case strings.HasPrefix(kind, "uint"):
 		want = "a whole number that is not negative"
-	case strings.HasPrefix(kind, "int"):
-		want = "a whole number"
 	default:
-		want = "a number, such as 0.5"
+		want = "a whole number"
 	}
 	return fmt.Errorf("--%s is %q, but must be %s", err.GetFlag().Name, err.GetValue(), want)
 }
