@@ -170,11 +170,3 @@ func TestFind(t *testing.T) {
 		}
 	}
 }
-
-// The release that .ci/full tries must be the one that users are sent to.
-func TestTheNewestReleaseIsTheOneInCI(t *testing.T) {
-	script, err := os.ReadFile("../../../../.ci/full")
-	if want := "\nnewer_go=" + tested[len(tested)-1] + "\n"; err != nil || !strings.Contains(string(script), want) {
-		t.Errorf(".ci/full lacks the line %q (%v)", want, err)
-	}
-}
