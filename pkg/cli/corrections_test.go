@@ -75,7 +75,7 @@ func TestCorrectionsKeepTheGradesOfAReleasedClass(t *testing.T) {
 	o.has(said, "20 of 20")
 
 	o.write(mutexExercise, strings.ReplaceAll(o.read(o.path(mutexExercise)), "Enter", "Inside"))
-	o.decides(0, "Student Aydin (the checks now give 0), Student Berg (the checks now give 0), Student Lund (the checks now give 0): 04x is unknown: the exercise and the notebook differ in Enter,")
+	o.decides(0, "Student Berg (the checks now give 0), Student Lund (the checks now give 0), Student Aydin (the checks now give 0): 04x is unknown: the exercise and the notebook differ in Enter,")
 	o.hasGrades("|||0")
 	o.has(o.read(o.path("out/class.html")), "04x has changed in Enter, Inside since the last hand-out")
 }
@@ -157,6 +157,7 @@ func TestACorrectedNodeOfTheChecksNeedsNoDecision(t *testing.T) {
 	o.hasGrades("10|0|0")
 
 	o.remove("in/01x/Cem Aydin")
+	o.remove("received.csv")
 	o.write(exercise, strings.Replace(original, "message.(Query).N + 9", "9 + message.(Query).N", 1))
 	o.decides(0)
 	handIn("Cem Aydin/sum.ipynb", "1")

@@ -48,9 +48,11 @@ func ringClass(t *testing.T) office {
 	answer.Cells[2].Source = strings.Replace(solution.Cells[2].Source, "m.Rank != n.me.Rank", "false", 1)
 	answer.Cells[len(answer.Cells)-1].Source = "About a dozen."
 	o.write("in/00a/Ann Berg/00a-quiz.ipynb", o.read(clone+"/solutions/00a-quiz.ipynb"))
-	if err := answer.Write(o.path("in/02b/Ann Berg/ring.ipynb")); err != nil {
+	data, err := answer.Bytes()
+	if err != nil {
 		t.Fatal(err)
 	}
+	o.write("in/02b/Ann Berg/ring.ipynb", string(data))
 	return o
 }
 

@@ -144,8 +144,8 @@ func TestAClassWithAnonymousMarkingGetsItsQuizzes(t *testing.T) {
 	const delivered = "Participant 900_900_assignsubmission_file_/00b-graded-quiz.ipynb"
 	archive := o.read(o.path("class/out/quizzes/moodle-feedback.zip"))
 	o.has(archive, delivered)
-	o.run(0, "quiz --students @/out --course @/class/course.yaml --roster @/class/in/00b/sheet.csv")
-	if o.read(o.path("out/moodle-feedback.zip")) != archive {
+	o.run(0, "quiz --students @/out/quizzes --course @/class/course.yaml --roster @/class/in/00b/sheet.csv")
+	if o.read(o.path("out/quizzes/moodle-feedback.zip")) != archive {
 		t.Error("class and quiz give a participant different quizzes")
 	}
 

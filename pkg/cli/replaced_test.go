@@ -49,5 +49,5 @@ func TestForgottenCopyIsNamed(t *testing.T) {
 		c.ExecutionCount = 20 + i + 1
 	}
 	write()
-	expect(said(t, 1, "grade", dir, "--json"), fmt.Sprintf("cell [%d]", 20+answer), fmt.Sprintf("cell [%d]", 20+len(code)))
+	expect(said(t, 1, "grade", dir), fmt.Sprintf("cell [%d]", 20+answer), fmt.Sprintf("cell [%d]", 20+len(code)))
 }

@@ -118,8 +118,12 @@ func TestFiles(t *testing.T) {
 	}
 	says := []string{"it cannot be opened: zip", "a-malformed", "b-list", "c-none", "does not say which exercise it is: begin the file's name",
 		"names an exercise that is not known", "f-deep", "larger than 100 MB: clear its outputs", "symbolic link", "not a plain file"}
-	list, err := collect.Paths(t.Context(), []string{dir, "/dev/null"}, known, nil)
-	if err != nil || len(list) != len(says)+1 {
+	list, err := collect.Paths(t.Context(), []string{dir}, known, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	device, err := collect.Paths(t.Context(), []string{"/dev/null"}, known, nil)
+	if list = append(list, device...); err != nil || len(list) != len(says)+1 {
 		t.Fatalf("%d submissions, %v", len(list), err)
 	}
 	reports, err := grader(t).Grade(t.Context(), list)
@@ -127,7 +131,7 @@ func TestFiles(t *testing.T) {
 		t.Fatal(err)
 	}
 	for i, r := range reports {
-		want := append(says, "not a plain file")[i]
+		want := append(says, "not a notebook")[i]
 		if r.Score != 0 || r.Broken || !strings.Contains(r.Error, want) || strings.Contains(r.Error, "\n") {
 			t.Errorf("%s: score %d, %q", r.Submission, r.Score, r.Error)
 		}
