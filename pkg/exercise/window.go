@@ -32,6 +32,7 @@ func part(t *sim.Trace, first, end int) *sim.Trace {
 	first, end = max(first, 0), min(end, len(t.Events))
 	p := *t
 	p.Events = slices.Clone(t.Events[first:end])
+	p.End = 0 // a part ends with its last event
 	p.Dropped += uint64(first)
 	return &p
 }

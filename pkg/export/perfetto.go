@@ -71,7 +71,7 @@ type timed struct {
 // time that they span.
 func (p *perfettoTrace) window(s sim.Selection) {
 	if n := len(p.trace.Events); n > 0 {
-		p.to = p.trace.Events[n-1].At
+		p.to = max(p.trace.End, p.trace.Events[n-1].At)
 	}
 	p.end = p.to
 	if s.Before > 0 {

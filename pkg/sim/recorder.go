@@ -173,6 +173,7 @@ func (w *World) Trace() *Trace {
 	for i := range w.processes {
 		t.Names = append(t.Names, w.name(ID(i)))
 	}
+	t.setEnd(w.Now())
 	return t
 }
 

@@ -80,8 +80,19 @@ type Trace struct {
 	Dropped uint64  // how many earlier events were not kept
 	Faults  []Fault // the faults that were applied, with their times
 	Events  []Event
+	// End is when the run ended, if that was after its last event. Otherwise, and in a file
+	// that does not record it, it is 0.
+	End time.Duration
 	// Selected is true if the trace holds only some events of a longer one; see Select.
 	Selected bool
+}
+
+// setEnd records the end of the run, unless the last event already gives it.
+func (t *Trace) setEnd(end time.Duration) {
+	t.End = end
+	if n := len(t.Events); n > 0 && t.Events[n-1].At >= end {
+		t.End = 0
+	}
 }
 
 // WriteText writes one line per event.

@@ -10,6 +10,7 @@ import (
 	"reflect"
 	"slices"
 	"strconv"
+	"strings"
 	"unicode/utf8"
 )
 
@@ -51,8 +52,8 @@ func (t *Trace) write(to io.Writer, line func([]jsonField) json.RawMessage) erro
 // with WriteText, gives the same bytes as the original trace.
 //
 // Values of basic or registered types are restored, and all others become [Shown].
-// Signatures in them no longer verify. For invalid or truncated input, the error names the
-// line and the field.
+// Signatures in them no longer verify. Blank lines are skipped. For invalid or truncated
+// input, the error names the line and the field.
 //
 // Several registered types may share the short name in a file; see [Messages]. The name then
 // means Faultline's type if the data decodes as that type and agrees with the value's text.
@@ -108,8 +109,11 @@ func (f former) structureOf(list []jsonField, into any) error {
 	return f.structure("", list, reflect.ValueOf(into).Elem())
 }
 
-// fits says whether the processes of an event are in the trace.
+// fits says whether an event has a kind, and whether its processes are in the trace.
 func (t *Trace) fits(e Event) error {
+	if e.Kind == 0 {
+		return wrong("Kind is missing: give one of %s", strings.Join(eventNames[1:], ", "))
+	}
 	return t.known(e.Node, e.Peer, e.Message.From, e.Message.To)
 }
 
@@ -138,13 +142,17 @@ func (l *traceLines) wrong(err error) error {
 	return fmt.Errorf("trace, line %d: %w", l.number, err)
 }
 
-// next is the next line taken apart; io.EOF after the last.
+// next is the next line that is not blank, taken apart; io.EOF after the last.
 func (l *traceLines) next() ([]jsonField, error) {
-	line, err := l.in.ReadBytes('\n')
-	if err != nil && (len(line) == 0 || !errors.Is(err, io.EOF)) {
-		return nil, err
+	var line []byte
+	for len(bytes.TrimSpace(line)) == 0 {
+		var err error
+		line, err = l.in.ReadBytes('\n')
+		if err != nil && (len(line) == 0 || !errors.Is(err, io.EOF)) {
+			return nil, err
+		}
+		l.number++
 	}
-	l.number++
 	line = bytes.TrimRight(line, "\r\n")
 	switch {
 	case !utf8.Valid(line):
@@ -177,6 +185,8 @@ func (l *traceLines) head(list []jsonField, t *Trace) (count int, err error) {
 	switch {
 	case t.Events != nil:
 		return 0, wrong("Events belong on the lines that follow, one per line")
+	case t.End < 0:
+		return 0, wrong("End is %v: time begins at 0", t.End)
 	case t.Servers < 0 || t.Servers > len(t.Names):
 		return 0, wrong("Servers is %d, but the trace has %d processes", t.Servers, len(t.Names))
 	}

@@ -143,7 +143,10 @@ func TestAWrongTraceIsRefusedByLineAndName(t *testing.T) {
 	head := `{"Trace":1,"Count":1,"Names":["a","b"],"Servers":2}` + "\n"
 	for _, c := range []struct{ text, want string }{
 		{"", "it is empty"},
-		{"\n", "line 1: empty: write each field as name=value"},
+		{"\n", "it is empty"},
+		{`{"Trace":1,"Count":0,"End":"-1s"}`, "End is -1s"},
+		{head + "\n", "it ends after 0 of its 1 events"},
+		{head + "\n" + `{"Step":1}`, "line 3: Kind is missing: give one of start, crash"},
 		{`{"Count":1}`, "line 1: this is not a trace of version 1"},
 		{`{"Trace":2,"Count":1}`, "line 1: this is not a trace of version 1"},
 		{`{"Trace":1,"Count":-1}`, "Count is -1: give the number of events"},
@@ -165,6 +168,37 @@ func TestAWrongTraceIsRefusedByLineAndName(t *testing.T) {
 	} {
 		if got, err := ReadTrace(strings.NewReader(c.text)); err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%q\n\tgave %v, %v\n\twant %s", c.text, got, err, c.want)
+		}
+	}
+}
+
+func TestBlankLinesInATraceAreSkipped(t *testing.T) {
+	w := newWorld(t, richConfig(1), richNode)
+	w.Run(2 * ms)
+	want := forms(t, w.Trace())
+	for _, text := range []string{want[0] + "\n", want[1] + "\r\n \n\t", strings.ReplaceAll(want[0], "\n", "\n\n")} {
+		if back, err := ReadTrace(strings.NewReader(text)); err != nil || forms(t, back) != want {
+			t.Errorf("the trace has changed, or gives the error %v", err)
+		}
+	}
+}
+
+func TestATraceKeepsTheQuietEndOfItsRun(t *testing.T) {
+	w := newWorld(t, Config{Nodes: 2, Record: Everything, Faults: []Fault{Crash(22*ms, 0)}}, cast(script{}, script{}))
+	w.Run(5 * time.Second)
+	written := forms(t, w.Trace())
+	for _, text := range written[:2] {
+		trace, err := ReadTrace(strings.NewReader(text))
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, c := range []struct {
+			s    Selection
+			want time.Duration
+		}{{Selection{}, 5 * time.Second}, {Selection{Before: time.Second}, time.Second}, {Selection{Limit: 1}, 0}} {
+			if page, _ := trace.Select(c.s); page.End != c.want {
+				t.Errorf("the selection %+v ends at %v, want %v", c.s, page.End, c.want)
+			}
 		}
 	}
 }

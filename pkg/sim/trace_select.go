@@ -51,6 +51,12 @@ func (t *Trace) Select(s Selection) (page *Trace, matching int) {
 			selected.Events = append(selected.Events, e)
 		}
 	}
+	switch {
+	case matching > s.Skip+len(selected.Events): // the next page follows
+		selected.End = 0
+	case s.Before > 0:
+		selected.setEnd(min(t.End, s.Before))
+	}
 	selected.Selected = t.Selected || len(selected.Events) < len(t.Events)
 	return &selected, matching
 }

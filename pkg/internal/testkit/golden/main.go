@@ -105,9 +105,10 @@ func (s scenario) run(c sim.Config, oppose func() sim.Adversary) (*sim.World, er
 // or Output. A pattern that begins with a literal is much faster than one with a choice.
 var innerType = regexp.MustCompile(`put:\w+\{`)
 
-// hashOf is a hash of all that a trace says, except for two texts that the traces of the released
-// table do not have: what a Keep has removed, and the types within interfaces.
+// hashOf is a hash of all that a trace says, except for what the traces of the released table
+// do not have: the end of the run, what a Keep has removed, and the types within interfaces.
 func hashOf(trace *sim.Trace) uint64 {
+	trace.End = 0
 	for i, e := range trace.Events {
 		if _, isKeep := e.Value.(sim.Shown); isKeep && e.Kind == sim.EventWrite {
 			trace.Events[i].Value = nil
