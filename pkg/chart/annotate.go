@@ -50,8 +50,8 @@ func (m marks) plot(c draw.Canvas, a axes) {
 		}
 	}
 	for _, layer := range m.layers {
-		if line, is := layer.(curve); is {
-			notes.avoid(line.corners(c, a))
+		if line, is := layer.(curve); is && m.spec.annotated() {
+			notes.avoid(a.place(c, line.points))
 		}
 	}
 	m.label(notes, x, y)

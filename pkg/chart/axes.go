@@ -57,6 +57,8 @@ func (r ruler) share(v float64) draw.Length {
 	return draw.Length((v - r.low) / (r.high - r.low))
 }
 
+func (r ruler) contains(v float64) bool { return r.low <= v && v <= r.high }
+
 // at is the value at a share of the axis.
 func (r ruler) at(share float64) float64 {
 	if r.log {
@@ -116,26 +118,22 @@ func (a axes) draw(c draw.Canvas) {
 	c.Stroke(draw.Lines(append(ticks, []draw.Point{{X: c.Min.X, Y: foot}, {X: c.Max.X, Y: foot}})...), stroke(soft, 0.75))
 }
 
-// curve is a line through points. With steps a value stays until the next one.
+// curve is a line through points.
 type curve struct {
 	points []xy
 	style  draw.LineStyle
-	steps  bool
 }
 
-// corners are the points of a curve on a canvas.
-func (l curve) corners(c draw.Canvas, a axes) (line []draw.Point) {
+// place returns the corners of a line on a canvas, without those that cannot be seen there.
+func (a axes) place(c draw.Canvas, points []xy) []draw.Point {
 	tx, ty := a.transforms(c)
-	for i, p := range l.points {
-		at := draw.Point{X: tx(p.X), Y: ty(p.Y)}
-		if l.steps && i > 0 {
-			line = append(line, draw.Point{X: at.X, Y: line[len(line)-1].Y})
-		}
-		line = append(line, at)
+	line := make([]draw.Point, len(points))
+	for i, p := range points {
+		line[i] = draw.Point{X: tx(p.X), Y: ty(p.Y)}
 	}
-	return line
+	return thin(line, c.Rectangle)
 }
 
 func (l curve) plot(c draw.Canvas, a axes) {
-	c.Stroke(draw.Lines(c.ClipLines(l.corners(c, a))...), l.style)
+	c.Stroke(draw.Lines(c.ClipLines(a.place(c, l.points))...), l.style)
 }

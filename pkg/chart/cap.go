@@ -36,8 +36,8 @@ const mostServices = 12
 // CAPPlane plots availability against latency, to show which of the two each system gives
 // up during a partition. A filled marker shows the system without a partition, a hollow
 // marker shows it during one, and an arrow joins them. Each marker is at the median
-// latency, with a line to the 99th percentile. The axes of spec supply only their labels,
-// and X.Min and X.Max in ms.
+// latency, with a line to the 99th percentile. X is in ms and always logarithmic, and Y is
+// a share. A value beyond the range of an axis is drawn at its edge, and the legend says so.
 func CAPPlane(spec Spec, services ...Service) *Picture {
 	if err := checkServices(spec, services); err != nil {
 		return failed("CAP plane: %w", err)
@@ -55,15 +55,15 @@ func CAPPlane(spec Spec, services ...Service) *Picture {
 }
 
 func checkServices(spec Spec, services []Service) error {
+	spec.X.Log = true
 	if err := spec.check(); err != nil {
 		return err
 	}
 	if n := len(services); n == 0 || n > mostServices {
 		return fmt.Errorf("there are %d systems: give 1 to %d", n, mostServices)
 	}
-	spec.X.Log = true
-	if err := spec.X.check("X"); err != nil {
-		return err
+	if spec.Y.Log {
+		return fmt.Errorf("a share can be 0, so its axis cannot be logarithmic: leave out Y.Log")
 	}
 	for i, s := range services {
 		if err := s.Connected.check(); err != nil {
@@ -118,13 +118,16 @@ func (p *plane) describe() string {
 
 // plane is a CAP plane before it is drawn.
 type plane struct {
-	spec      Spec
-	services  []Service
-	low, high float64 // range of latencies, ms
+	spec     Spec
+	services []Service
+	x, y     ruler // of latencies in ms, and of shares
 }
 
 func newPlane(spec Spec, services []Service) *plane {
-	p := &plane{spec: spec, services: services, low: spec.X.Min, high: spec.X.Max}
+	p := &plane{spec: spec, services: services, x: ruler{low: spec.X.Min, high: spec.X.Max, log: true}, y: ruler{high: 1}}
+	if spec.Y.fixed() {
+		p.y.low, p.y.high = spec.Y.Min, spec.Y.Max
+	}
 	if spec.X.fixed() {
 		return p
 	}
@@ -135,8 +138,11 @@ func newPlane(spec Spec, services []Service) *plane {
 			e.add(s.Split.P50, s.Split.P99)
 		}
 	}
+	for _, m := range spec.X.Marks {
+		e.add(m.At)
+	}
 	more := max(math.Pow(e.high/e.low, 0.12), 1.4)
-	p.low, p.high = e.low/more, e.high*more
+	p.x.low, p.x.high = e.low/more, e.high*more
 	return p
 }
 
@@ -151,12 +157,19 @@ func (p *plane) legend() []entry {
 		}
 	}
 	list := []entry{{"no partition", state(false)}}
-	for _, s := range p.services {
-		if s.Split.measured() {
-			return append(list, entry{"under a partition", state(true)})
+	if slices.ContainsFunc(p.services, func(s Service) bool { return s.Split.measured() }) {
+		list = append(list, entry{"under a partition", state(true)})
+	}
+	for i, s := range p.services {
+		if !p.holds(s.Connected) || s.Split.measured() && !p.holds(s.Split) {
+			list = append(list, entry{called(s.Name, "system", i) + " goes off the axis", lookOf(i).key})
 		}
 	}
 	return list
+}
+
+func (p *plane) holds(a Answering) bool {
+	return p.x.contains(a.P50) && p.x.contains(a.P99) && p.y.contains(a.Available)
 }
 
 func (p *plane) draw(c draw.Canvas) {
@@ -166,10 +179,13 @@ func (p *plane) draw(c draw.Canvas) {
 	box.Max.X -= 8
 	box.Max.Y -= 16
 	at := func(ms, share float64) draw.Point {
-		part := math.Log(ms/p.low) / math.Log(p.high/p.low)
-		return draw.Point{X: box.Min.X + box.Size().X*draw.Length(min(max(part, 0), 1)), Y: box.Min.Y + box.Size().Y*draw.Length(share)}
+		x, y := clampLength(p.x.share(ms), 0, 1), clampLength(p.y.share(share), 0, 1)
+		return draw.Point{X: box.Min.X + box.Size().X*x, Y: box.Min.Y + box.Size().Y*y}
 	}
+	plot, a := draw.Canvas{Surface: c.Surface, Rectangle: box}, axes{x: axis{ruler: p.x}, y: axis{ruler: p.y}}
+	spans{p.spec}.plot(plot, a)
 	p.drawAxes(c, box, at)
+	marks{spec: p.spec}.plot(plot, a)
 	b := &board{frame: draw.Rectangle{Min: box.Min, Max: c.Max}}
 	for i, s := range p.services {
 		b.taken = append(b.taken, p.drawService(c, lookOf(i), s, at, b)...)
@@ -218,7 +234,7 @@ func (p *plane) drawAxes(c draw.Canvas, box draw.Rectangle, at func(ms, share fl
 	s.XAlign, s.YAlign = draw.XCenter, draw.YTop
 	var lines [][]draw.Point
 	free := draw.Length(math.Inf(-1))
-	for _, t := range (logTicks{}).Ticks(p.low, p.high) {
+	for _, t := range (logTicks{}).Ticks(p.x.low, p.x.high) {
 		x, half := at(t.Value, 0).X, s.Width(t.Label)/2
 		lines = append(lines, []draw.Point{{X: x, Y: box.Min.Y}, {X: x, Y: box.Max.Y}})
 		if x-half > free+3 && x+half < c.Max.X {
@@ -227,8 +243,8 @@ func (p *plane) drawAxes(c draw.Canvas, box draw.Rectangle, at func(ms, share fl
 		}
 	}
 	s.XAlign, s.YAlign = draw.XRight, draw.YCenter
-	for _, t := range (linearTicks{}).Ticks(0, 1) {
-		y := at(p.low, t.Value).Y
+	for _, t := range (linearTicks{}).Ticks(p.y.low, p.y.high) {
+		y := at(p.x.low, t.Value).Y
 		lines = append(lines, []draw.Point{{X: box.Min.X, Y: y}, {X: box.Max.X, Y: y}})
 		c.Write(s, draw.Point{X: box.Min.X - 5, Y: y}, t.Label)
 	}

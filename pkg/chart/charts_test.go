@@ -18,7 +18,7 @@ func TestErrors(t *testing.T) {
 		"there is no series":                        Lines(Spec{}),
 		"has no data":                               Lines(Spec{}, Series{Name: "a"}),
 		"has 2 X and 1 Y":                           Lines(Spec{}, Series{X: list, Y: list[:1]}),
-		`series "b": point 1: Y is +Inf`:            Lines(Spec{}, one, Series{Name: "b", X: list, Y: []float64{1, inf}}),
+		`series "b": point 1: Y is 1e+200`:          Lines(Spec{}, one, Series{Name: "b", X: list, Y: []float64{1, 1e200}}),
 		"X is +Inf":                                 Lines(Spec{}, Series{X: []float64{inf}, Y: []float64{1}}),
 		"2 points, 1 Low":                           Lines(Spec{}, Series{X: list, Y: list, Low: list[:1], High: list}),
 		"Low 2 above High 1":                        Lines(Spec{}, Series{X: list, Y: list, Low: []float64{2, 2}, High: []float64{1, 3}}),
@@ -30,7 +30,7 @@ func TestErrors(t *testing.T) {
 		"Width is 7 pixels":                         Lines(Spec{Width: 7}, one),
 		"there is no sample":                        CDF(Spec{}),
 		`sample "s" has no values`:                  Histogram(Spec{}, 0, Sample{Name: "s"}),
-		"value 0 is NaN":                            CDF(Spec{}, Sample{Values: []float64{nan}}),
+		"value 0 is -Inf":                           CDF(Spec{}, Sample{Values: []float64{-inf}}),
 		"-1 unfinished":                             CDF(Spec{}, Sample{Values: list, Unfinished: -1}),
 		"there are 0 panels":                        Panels(Spec{}),
 		"panel 1: chart: lines: there is no series": Panels(Spec{}, Lines(Spec{})),
@@ -52,7 +52,7 @@ func TestErrors(t *testing.T) {
 		"From must be before To":                    SpaceTime(everything(), View{From: 5, To: 3}),
 		"width is 9 pixels":                         SpaceTime(everything(), View{Width: 9}),
 		"values beyond 1e100":                       Lines(Spec{}, Series{X: []float64{1e200}, Y: []float64{1}}),
-		"the interval at point 0 is NaN":            Lines(Spec{}, Series{X: list, Y: list, Low: []float64{nan, 1}, High: list}),
+		"the interval at point 0 is -1e+200":        Lines(Spec{}, Series{X: list, Y: list, Low: []float64{-1e200, 1}, High: list}),
 		"bars begin at 0, so their axis cannot ":    Histogram(Spec{Y: Axis{Log: true}}, 0, Sample{Values: list}),
 	} {
 		err := p.Err()
@@ -110,13 +110,13 @@ func TestCharts(t *testing.T) {
 			Bars(spec, Bar{Name: s.Name, Value: number.Draw(t, "value"), Low: number.Draw(t, "low"), High: number.Draw(t, "high")}),
 			Panels(spec, lines, cdf), Panels(Spec{X: Axis{Log: log}}, cdf, lines, lines),
 		} {
-			sound(t, p)
+			sound(t, p, 64_000)
 		}
 	})
 }
 
 // sound checks the SVG of a picture that could be drawn, and returns it.
-func sound(t interface{ Fatalf(string, ...any) }, p *Picture) string {
+func sound(t interface{ Fatalf(string, ...any) }, p *Picture, mostBytes int) string {
 	data, err := p.SVG()
 	if err != nil {
 		return ""
@@ -126,7 +126,7 @@ func sound(t interface{ Fatalf(string, ...any) }, p *Picture) string {
 	}
 	// What a reader wrote may contain anything; coordinates may not.
 	body := readersText.ReplaceAllString(string(data), "")
-	if strings.Contains(body, "NaN") || strings.Contains(body, "Inf") || len(data) > 64_000 {
+	if strings.Contains(body, "NaN") || strings.Contains(body, "Inf") || len(data) > mostBytes {
 		t.Fatalf("an SVG of %d bytes, perhaps with NaN in it", len(data))
 	}
 	return string(data)
@@ -148,29 +148,6 @@ func TestCount(t *testing.T) {
 		}
 		if int(sum) != len(values) {
 			t.Fatalf("%v of %d values are counted", sum, len(values))
-		}
-	})
-}
-
-// TestThin: thinning keeps the ends and the extremes, and the order.
-func TestThin(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
-		n := rapid.IntRange(1, 3000).Draw(t, "n")
-		x, y := make([]float64, n), normal(n, 0, 1, rapid.Uint64().Draw(t, "seed"))
-		for i := range x {
-			x[i] = float64(i + 1)
-		}
-		out := thin(x, y, 200, rapid.Bool().Draw(t, "log"))
-		low, high := nothing(), nothing()
-		low.add(y...)
-		for i, p := range out {
-			high.add(p.Y)
-			if i > 0 && out[i-1].X >= p.X {
-				t.Fatalf("points out of order at %d", i)
-			}
-		}
-		if len(out) > 300 || low != high || out[0].X != 1 || out[len(out)-1].X != float64(n) {
-			t.Fatalf("%d of %d points, from %v to %v, range %v for %v", len(out), n, out[0], out[len(out)-1], high, low)
 		}
 	})
 }

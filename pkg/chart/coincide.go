@@ -1,49 +1,36 @@
 package chart
 
 import (
+	"cmp"
 	"math"
-
-	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
+	"slices"
 )
 
-// A series that later ones would hide is drawn wider, so that it shows on both
-// sides of them. Distances here are shares of the plot's width and height.
+// A series that a later one would hide is drawn wider, so that it shows on both
+// sides. Distances here are shares of the plot's width and height.
 const (
 	coincident   = 0.006 // about the width of a line
-	probes       = 24    // points at which a line is compared with another
+	probes       = 60    // values of X at which a series is compared with another
+	hiddenShare  = 0.9   // of the probes; lines that share less can be told apart where they differ
 	mostCompared = 12    // series; more cannot be told apart anyway
 	deepest      = 3
 )
 
-// depths returns, for each series, how many layers of later series lie on at
-// least a third of it.
+// depths returns, for each series, how many layers of later series lie on nearly all of it.
 func (p *pane) depths(series []Series) []int {
 	depths := make([]int, len(series))
 	if len(series) < 2 || len(series) > mostCompared || p.spec.LineWidth != 0 {
 		return depths
 	}
 	x, y := p.rulers()
-	unit := draw.Canvas{Rectangle: boxAt(0, 0, 1, 1)}
-	lines := make([][]draw.Point, len(series))
-	for i, s := range series {
-		if len(s.X) == 0 || s.Points && len(s.X) > 100 {
-			continue // a cloud of points hides no other
-		}
-		lines[i] = curve{points: thin(s.X, s.Y, 200, x.log), steps: s.Steps && !s.Points}.corners(unit, axes{x: axis{ruler: x}, y: axis{ruler: y}})
-	}
 	for i := len(series) - 2; i >= 0; i-- {
-		samples := lines[i]
-		if !series[i].Points {
-			samples = along(lines[i])
+		s := series[i]
+		if s.Len() == 0 || s.Points && s.Len() > 100 || s.isDense(x, y) {
+			continue // wider strokes would merge into a solid block
 		}
+		samples := s.probes(x, y)
 		for k := i + 1; k < len(series); k++ {
-			hidden := 0
-			for _, at := range samples {
-				if touches(at, lines[k], !series[k].Points) {
-					hidden++
-				}
-			}
-			if hidden > 0 && 3*hidden >= len(samples) && (series[i].Points || !series[k].Points) {
+			if (s.Points || !series[k].Points) && series[k].covers(samples, x, y) {
 				depths[i] = min(max(depths[i], depths[k]+1), deepest)
 			}
 		}
@@ -51,38 +38,90 @@ func (p *pane) depths(series []Series) []int {
 	return depths
 }
 
-// along returns points at equal distances along a line.
-func along(line []draw.Point) (points []draw.Point) {
-	var total, passed draw.Length
-	for i := 1; i < len(line); i++ {
-		total += length(line[i-1], line[i])
-	}
-	if total == 0 {
-		return line
-	}
-	next := total / probes / 2
-	for i := 1; i < len(line); i++ {
-		piece := length(line[i-1], line[i])
-		for ; next < passed+piece && len(points) < probes; next += total / probes {
-			points = append(points, between(line[i-1], line[i], float64((next-passed)/piece)))
+// probes returns points of a series within the X axis, whose Y is a share of the Y axis.
+func (s Series) probes(x, y ruler) (points []xy) {
+	var places []float64
+	sorted := slices.IsSorted(s.X)
+	from, to := max(s.X[0], x.low), min(s.X[s.Len()-1], x.high)
+	for i := range probes {
+		if s.Points || !sorted || from >= to {
+			places = append(places, s.X[i*s.Len()/probes])
+			continue
 		}
-		passed += piece
+		_, part := math.Modf(float64(i+1) * math.Phi) // equal steps could fall in with the data's period
+		places = append(places, ruler{low: from, high: to, log: x.log}.at(part))
+	}
+	for _, at := range places {
+		if height := s.heightAt(at, sorted, x, y); x.contains(at) && finite(height) {
+			points = append(points, xy{at, height})
+		}
 	}
 	return points
 }
 
-// touches reports whether a point lies on one of the corners of a line or, if
-// they are joined, between two of them.
-func touches(at draw.Point, corners []draw.Point, joined bool) bool {
-	for i, to := range corners {
-		nearest := to
-		if from := corners[max(i-1, 0)]; joined && from != to {
-			d, v := to.Sub(from), at.Sub(from)
-			nearest = between(from, to, math.Min(math.Max(float64((v.X*d.X+v.Y*d.Y)/(d.X*d.X+d.Y*d.Y)), 0), 1))
-		}
-		if d := at.Sub(nearest); d.X*d.X+d.Y*d.Y <= coincident*coincident {
-			return true
+// covers reports whether the series lies on nearly all probes of another.
+func (s Series) covers(probes []xy, x, y ruler) bool {
+	sorted, covered := slices.IsSorted(s.X), 0
+	for _, p := range probes {
+		if math.Abs(s.heightAt(p.X, sorted, x, y)-p.Y) <= coincident {
+			covered++
 		}
 	}
-	return false
+	return covered > 0 && float64(covered) >= hiddenShare*float64(len(probes))
+}
+
+// heightAt returns the share of the Y axis at which the series is drawn at a value of X.
+// It is not finite where the series has no value.
+func (s Series) heightAt(at float64, sorted bool, x, y ruler) float64 {
+	before, after := s.neighbours(at, sorted)
+	if before < 0 {
+		return math.NaN()
+	}
+	height := y.share(s.Y[before])
+	if before != after {
+		left := x.share(s.X[before])
+		height += (y.share(s.Y[after]) - height) * (x.share(at) - left) / (x.share(s.X[after]) - left)
+	}
+	return float64(height)
+}
+
+// A line is dense if it turns so often, and so far, that its strokes nearly touch.
+const (
+	denseTurns  = 150
+	denseTravel = 10 // heights of the plot
+)
+
+func (s Series) isDense(x, y ruler) bool {
+	turns, travel := s.oscillation(x, y)
+	return !s.Points && turns > denseTurns && travel > denseTravel
+}
+
+// oscillation returns how often a line turns between up and down within the X axis, and how far it goes up and down.
+func (s Series) oscillation(x, y ruler) (turns int, travel float64) {
+	last := 0.0
+	for i := 1; i < s.Len(); i++ {
+		step := float64(y.share(s.Y[i]) - y.share(s.Y[i-1]))
+		if step == 0 || !finite(step) || !x.contains(s.X[i]) {
+			continue
+		}
+		if step*last < 0 {
+			turns++
+		}
+		last, travel = step, travel+math.Abs(step)
+	}
+	return turns, travel
+}
+
+// backToFront returns the order in which series are drawn. Dense lines cover an area, so they
+// come first, and the largest of them at the back.
+func backToFront(series []Series, x, y ruler) []int {
+	cover := make([]float64, len(series))
+	for i, s := range series {
+		if s.isDense(x, y) {
+			_, cover[i] = s.oscillation(x, y)
+		}
+	}
+	order := upTo(len(series))
+	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(cover[b], cover[a]) })
+	return order
 }

@@ -27,24 +27,18 @@ const (
 // Spec.Y is not used. With Height 0, the picture is as high as its rows need.
 func Distributions(spec Spec, samples ...Sample) *Picture {
 	spec.Y, spec.Callouts = Axis{}, nil
-	r := ridges{spec: spec, extent: nothing()}
+	r := ridges{spec: spec}
 	if len(samples) == 0 || len(samples) > mostDistributions {
 		return failed("distributions: there are %d samples: give 1 to %d", len(samples), mostDistributions)
 	}
-	checked := slices.Clone(samples)
-	for i, s := range samples {
-		if len(s.Values) == 0 && s.Unfinished > 0 {
-			checked[i].Values = []float64{1}
-		}
-		r.rows = append(r.rows, Sample{called(s.Name, "sample", i), slices.Sorted(slices.Values(s.Values)), s.Unfinished})
-		r.extent.add(s.Values...)
-	}
-	if err := checkSamples("distributions", spec, checked); err != nil {
+	if err := checkSamples("distributions", spec, samples); err != nil {
 		return failed("%w", err)
 	}
-	if r.extent == nothing() {
-		r.extent.add(1)
+	for i, s := range samples {
+		s.Name = called(s.Name, "sample", i)
+		r.rows = append(r.rows, s.sorted())
 	}
+	r.extent = extentOf(r.rows)
 	text := headline(spec) + "Distributions of " + cmp.Or(spec.X.name(), "the values") + ". " + joined(r.rows, "; ", func(s Sample) string { return r.say(s, ", ") }) + "."
 	picture := sheet{spec: spec, height: ridgeRow*draw.Length(len(samples)) + 50, body: r.draw}.picture(text)
 	return picture.redrawnBy(spec, func(s Spec) *Picture { return Distributions(s, samples...) })
@@ -55,16 +49,6 @@ type ridges struct {
 	spec   Spec
 	rows   []Sample
 	extent extent
-}
-
-// quantile returns a quantile of a sorted sample by nearest rank, or false if it
-// lies among the unfinished runs.
-func (s Sample) quantile(p float64) (float64, bool) {
-	rank := max(int(math.Ceil(p*float64(len(s.Values)+s.Unfinished))), 1)
-	if rank > len(s.Values) {
-		return 0, false
-	}
-	return s.Values[rank-1], true
 }
 
 // amount returns a quantile with its unit, rounded to three digits.

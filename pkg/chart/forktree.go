@@ -48,8 +48,10 @@ const mostBlocks = 100_000
 // first. Blocks that a reorganisation removed from the main chain are hatched, and their
 // number is written at the fork. All other blocks are stale.
 //
-// In a long chain, stretches without forks are collapsed into a summary. Only Title, Note,
-// Width and Height of spec are used.
+// In a long chain, stretches are collapsed into a summary, those with the longest forks last.
+// A range of spec.X
+// draws only the blocks within it, and collapses none. That range, the Marks and the Spans are
+// heights. With Forks.ByTime they are seconds, unless spec.X has another Unit.
 func ForkTree(spec Spec, f Forks) *Picture {
 	t := &tree{spec: spec, Forks: f}
 	if err := t.check(); err != nil {
@@ -108,7 +110,7 @@ func (t *tree) check() error {
 		}
 		t.parent[i], t.height[i], t.total[i] = p, t.height[p]+1, t.total[p]+work
 	}
-	return nil
+	return t.checkAxis()
 }
 
 // reorg is a moment at which another branch took the lead.

@@ -1,6 +1,7 @@
 package chart
 
 import (
+	"cmp"
 	"fmt"
 	"image/color"
 	"slices"
@@ -56,6 +57,9 @@ func (t *tree) draw(c draw.Canvas) {
 	box := c.Rectangle
 	box.Min.X, box.Max.X = box.Min.X+4, box.Max.X-4
 	box.Min.Y += 34
+	box.Max.Y -= t.spec.X.noteRoom()
+	annotateAbove(c, box, t.spec.X, func(v float64) draw.Length { return t.xOfNumber(v, box) })
+	c.Max.Y = box.Max.Y // so that no label of a block covers that of a span
 	box.Max.Y -= 16
 	half := t.blockSize(box)
 	for _, winning := range []bool{false, true} {
@@ -183,7 +187,7 @@ func (t *tree) drawAxis(c draw.Canvas, box draw.Rectangle) {
 	s := style(tickSize, ink)
 	s.XAlign, s.YAlign = draw.XCenter, draw.YTop
 	inner := box.Size().X - foldRoom*draw.Length(len(t.parts)-1)
-	unit := unitOf(t.parts[len(t.parts)-1].end)
+	unit := t.spec.X.shownUnit(t.parts[len(t.parts)-1].end)
 	free := c.Min.X - 4
 	for k, p := range t.parts {
 		left := box.Min.X + inner*p.left + foldRoom*draw.Length(k)
@@ -215,10 +219,10 @@ func (t *tree) drawAxis(c draw.Canvas, box draw.Rectangle) {
 			write(left+(right-left)*draw.Length(0.04+0.92*(tick.Value-low)/(high-low)), tick.Label)
 		}
 	}
-	name := "height"
+	name := cmp.Or(t.spec.X.name(), "height")
 	if t.ByTime {
 		name = timeLabel(t.spec.X, unit.name)
 	}
 	s.YAlign = draw.YBottom
-	c.Write(s, draw.Point{X: box.Center().X, Y: c.Min.Y + 1}, name)
+	c.Write(s, draw.Point{X: box.Center().X, Y: c.Min.Y + 1}, fit(s, name, box.Size().X))
 }

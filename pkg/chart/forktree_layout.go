@@ -105,6 +105,10 @@ func sign1(v int) int {
 // window chooses the heights that are drawn: all of them, or, where that is
 // too much, the ends and those around forks, the longest branches first.
 func (t *tree) window() {
+	if t.spec.X.fixed() {
+		t.parts = []part{t.rangePart()}
+		return
+	}
 	top := slices.Max(t.height)
 	if t.Last > 0 {
 		t.parts = []part{{from: max(top-t.Last+1, 0), to: top}}
@@ -125,10 +129,19 @@ func (t *tree) window() {
 	}
 	// Winning blocks of the whole chain are one height each: a fork is a range
 	// of heights with blocks beside them.
-	for _, f := range append(t.labelRanges(), t.forkRanges(top)...) {
-		more := unite(append(slices.Clone(want), f))
-		if columns(more) <= room {
+	include := func(heights [2]int, room int) {
+		if more := unite(append(slices.Clone(want), heights)); columns(more) <= room {
 			want = more
+		}
+	}
+	for _, heights := range t.labelRanges() {
+		include(heights, room)
+	}
+	for i, heights := range t.forkRanges(top) {
+		if i == 0 { // the longest fork is worth smaller blocks
+			include(heights, 2*room)
+		} else {
+			include(heights, room)
 		}
 	}
 	for _, w := range unite(want) {
@@ -183,6 +196,9 @@ func (t *tree) spread() {
 		t.parts[k].start = -1
 	}
 	for i, h := range t.height {
+		if !t.inRange(i) {
+			continue
+		}
 		k := t.partOf(h)
 		p := &t.parts[min(k, len(t.parts)-1)]
 		if h < p.from {
@@ -201,6 +217,9 @@ func (t *tree) spread() {
 		p.end = max(p.end, at)
 		t.low, t.high = min(t.low, t.lane[i]), max(t.high, t.lane[i])
 	}
+	if t.ByTime {
+		t.parts[0].start, t.parts[0].end = t.spec.X.window(t.parts[0].start, t.parts[0].end)
+	}
 	sum := draw.Length(0)
 	for k := range t.parts {
 		p := &t.parts[k]
@@ -218,21 +237,6 @@ func (t *tree) spread() {
 func (t *tree) partOf(height int) int {
 	k, _ := slices.BinarySearchFunc(t.parts, height, func(p part, h int) int { return cmp.Compare(p.to, h) })
 	return k
-}
-
-// x is where a block stands in a box.
-func (t *tree) x(i int, box draw.Rectangle) draw.Length {
-	k := t.partOf(t.height[i])
-	p := t.parts[k]
-	inner := box.Size().X - foldRoom*draw.Length(len(t.parts)-1)
-	left := box.Min.X + inner*p.left + foldRoom*draw.Length(k)
-	share := (float64(t.height[i]-p.from) + 0.5) / float64(p.to-p.from+1)
-	if t.ByTime && p.end > p.start {
-		share = 0.04 + 0.92*float64(t.Blocks[i].At-p.start)/float64(p.end-p.start)
-	} else if t.ByTime {
-		share = 0.5
-	}
-	return left + inner*p.width*draw.Length(share)
 }
 
 // at is the middle of a block in a box.
@@ -255,5 +259,5 @@ func (t *tree) wanted() draw.Length {
 	if len(t.labelled()) > 0 {
 		lane += 30
 	}
-	return min(lane*draw.Length(t.high-t.low+1)+58, 520)
+	return min(lane*draw.Length(t.high-t.low+1)+58, 520) + t.spec.X.noteRoom()
 }

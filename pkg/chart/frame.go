@@ -1,6 +1,10 @@
 package chart
 
-import "github.com/faultline-go/faultline/pkg/internal/viewer/draw"
+import (
+	"slices"
+
+	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
+)
 
 // frame is a picture of one pane, or of several below each other that share
 // their X axis.
@@ -92,4 +96,9 @@ func (f *frame) drawPanes(c draw.Canvas, p plan, top draw.Length) {
 		data[i].Min.X, data[i].Max.X = left, right
 		one.draw(boxes[i], scales[i], data[i])
 	}
+}
+
+// hasSeries reports whether a frame, which may be nil, shows any series.
+func (f *frame) hasSeries() bool {
+	return f != nil && slices.ContainsFunc(f.panes, func(p *pane) bool { return p.series != nil })
 }

@@ -3,8 +3,7 @@ package chart
 import (
 	"cmp"
 	"fmt"
-	"iter"
-	"math"
+	"slices"
 
 	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
 )
@@ -12,11 +11,23 @@ import (
 // mostGapsNamed is how many points without a value a legend lists for one series.
 const mostGapsNamed = 4
 
-// pieces returns the stretches of a series between its points without a value.
-func (s Series) pieces() (pieces []Series) {
+func (s Series) cloned() Series {
+	s.X, s.Y, s.Hollow = slices.Clone(s.X), slices.Clone(s.Y), slices.Clone(s.Hollow)
+	s.Low, s.High = slices.Clone(s.Low), slices.Clone(s.High)
+	return s
+}
+
+func (s Series) hasValue(i int) bool { return finite(s.Y[i]) }
+
+func (s Series) hasInterval(i int) bool {
+	return s.hasValue(i) && len(s.Low) > 0 && finite(s.Low[i]) && finite(s.High[i])
+}
+
+// pieces returns the stretches of a series whose points all meet a condition.
+func (s Series) pieces(keep func(i int) bool) (pieces []Series) {
 	from := 0
 	for to := range len(s.Y) + 1 {
-		if to < len(s.Y) && !math.IsNaN(s.Y[to]) {
+		if to < len(s.Y) && keep(to) {
 			continue
 		}
 		if from < to {
@@ -35,30 +46,11 @@ func (s Series) pieces() (pieces []Series) {
 	return pieces
 }
 
-// piecesOf yields the pieces of all series, each with the index of its series.
-func piecesOf(list []Series) iter.Seq2[int, Series] {
-	return func(yield func(int, Series) bool) {
-		for i, s := range list {
-			for _, piece := range s.pieces() {
-				if !yield(i, piece) {
-					return
-				}
-			}
-		}
-	}
-}
-
-// shareOf returns a piece's part of the points that may be drawn of its whole series.
-func (s Series) shareOf(budget int, whole Series) int {
-	const least = 16 // so that a short piece keeps its shape
-	return min(budget, max(least, int(float64(budget)*float64(s.Len())/float64(whole.Len()))))
-}
-
-// known returns the series with only the points that have a value. There may be none.
-func (s Series) known() Series {
+// only returns the series with only the points that meet a condition. There may be none.
+func (s Series) only(keep func(i int) bool) Series {
 	k := s
 	k.X, k.Y, k.Low, k.High, k.Hollow = nil, nil, nil, nil, nil
-	for _, p := range s.pieces() {
+	for _, p := range s.pieces(keep) {
 		k.X, k.Y = append(k.X, p.X...), append(k.Y, p.Y...)
 		k.Low, k.High = append(k.Low, p.Low...), append(k.High, p.High...)
 		k.Hollow = append(k.Hollow, p.Hollow...)
@@ -66,28 +58,64 @@ func (s Series) known() Series {
 	return k
 }
 
+// gaps returns the X of the points without a value.
+func (s Series) gaps() []float64 { return s.only(func(i int) bool { return !s.hasValue(i) }).X }
+
 // gapsText names the points without a value. It returns "" if there are none.
-func (s Series) gapsText(x Axis) string {
-	var gaps []float64
-	for i, y := range s.Y {
-		if math.IsNaN(y) {
-			gaps = append(gaps, s.X[i])
-		}
+func (s Series) gapsText(x Axis) string { return placesText("no value", s.gaps(), x) }
+
+// unboundedText names the points that have a value but lack their interval. It returns "" if there are none.
+func (s Series) unboundedText(x Axis) string {
+	lacks := func(i int) bool { return len(s.Low) > 0 && s.hasValue(i) && !s.hasInterval(i) }
+	return placesText("no interval", s.only(lacks).X, x)
+}
+
+// offAxisText names the points that the range of Y hides entirely. It returns "" if there
+// are none. A line that leaves the plot shows that by itself.
+func (s Series) offAxisText(spec Spec, x, y ruler) string {
+	shown := s.only(func(i int) bool { return s.hasValue(i) && x.contains(s.X[i]) })
+	off := shown.only(func(i int) bool { return !y.contains(shown.Y[i]) })
+	if !spec.Y.fixed() || !s.Points && off.Len() < shown.Len() {
+		return ""
 	}
-	if len(gaps) == 0 {
+	return placesText("off the axis", off.X, spec.X)
+}
+
+func placesText(what string, places []float64, x Axis) string {
+	if len(places) == 0 {
 		return ""
 	}
 	label, _ := x.measured()
-	text := "no value at " + cmp.Or(label, "X") + " " + joined(gaps[:min(len(gaps), mostGapsNamed)], ", ", x.amount)
-	if more := len(gaps) - mostGapsNamed; more > 0 {
+	text := what + " at " + cmp.Or(label, "X") + " " + joined(places[:min(len(places), mostGapsNamed)], ", ", x.amount)
+	if more := len(places) - mostGapsNamed; more > 0 {
 		text += fmt.Sprintf(" and %d more", more)
 	}
 	return text
 }
 
-// gapKey draws a broken line.
+// gapLines marks the points without a value across the whole plot, since any one height would suggest a value.
+type gapLines struct {
+	x    []float64
+	look look
+}
+
+func (g gapLines) plot(c draw.Canvas, a axes) {
+	tx, _ := a.transforms(c)
+	var strokes []upright
+	for _, x := range g.x {
+		if c.ContainsX(tx(x)) {
+			strokes = append(strokes, upright{tx(x), c.Min.Y, c.Max.Y})
+		}
+	}
+	c.Stroke(draw.Lines(mergeUprights(strokes, pixel)...), g.look.gapLine())
+}
+
+func (l look) gapLine() draw.LineStyle { return stroke(l.colour, pixel, 1, 2) }
+
+// gapKey draws a broken line, with the mark of a gap in its middle.
 func (l look) gapKey(c draw.Canvas, box draw.Rectangle) {
-	y, length := box.Center().Y, box.Size().X/4
-	c.StrokeLine(stroke(l.colour, lineWidth), box.Min.X, y, box.Min.X+length, y)
-	c.StrokeLine(stroke(l.colour, lineWidth), box.Max.X-length, y, box.Max.X, y)
+	at, length := box.Center(), box.Size().X/4
+	c.StrokeLine(stroke(l.colour, lineWidth), box.Min.X, at.Y, box.Min.X+length, at.Y)
+	c.StrokeLine(stroke(l.colour, lineWidth), box.Max.X-length, at.Y, box.Max.X, at.Y)
+	c.StrokeLine(l.gapLine(), at.X, box.Min.Y+2, at.X, box.Max.Y-2)
 }

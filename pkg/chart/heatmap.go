@@ -1,6 +1,7 @@
 package chart
 
 import (
+	"cmp"
 	"fmt"
 	"image"
 	"image/color"
@@ -16,8 +17,8 @@ type Matrix struct {
 	// Rows and Columns are the labels, from top to bottom and from left to right. There may be
 	// at most 200 of each.
 	Rows, Columns []string
-	// Values has a slice for each row, with a value for each column. NaN marks a missing
-	// value, which is drawn hatched.
+	// Values has a slice for each row, with a value for each column. A cell that is NaN or
+	// infinite has no value, and is drawn hatched.
 	Values [][]float64
 	// Scale sets the label and unit of the values, and the range that the colours cover.
 	Scale Axis
@@ -28,7 +29,7 @@ const mostCells = 200
 
 // HeatMap draws each value of a matrix as a cell, with darker shades for larger values and
 // a colour bar as the key. Cells also show their numbers if there is room. The labels of
-// spec.X and spec.Y describe the columns and rows; the axes' other fields are ignored.
+// spec.X and spec.Y describe the columns and rows, and Matrix.Scale is the axis of the values.
 func HeatMap(spec Spec, m Matrix) *Picture {
 	if err := m.check(spec); err != nil {
 		return failed("heat map: %w", err)
@@ -36,7 +37,7 @@ func HeatMap(spec Spec, m Matrix) *Picture {
 	low, high := m.extremes()
 	h := &heat{spec: spec, Matrix: m, classes: classesOf(m.Scale, low.value, high.value)}
 	h.numbers = h.format()
-	s := sheet{spec: spec, height: h.wanted(), body: h.draw}
+	s := sheet{spec: spec, legend: h.legend(), height: h.wanted(), body: h.draw}
 	picture := s.picture(h.describe(low, high))
 	return picture.redrawnBy(spec, func(s Spec) *Picture { return HeatMap(s, m) })
 }
@@ -45,7 +46,7 @@ func (m Matrix) check(spec Spec) error {
 	if err := spec.check(); err != nil {
 		return err
 	}
-	if err := m.Scale.check("Scale"); err != nil {
+	if err := cmp.Or(spec.X.checkLabelOnly("X", "the columns"), spec.Y.checkLabelOnly("Y", "the rows"), m.Scale.check("Scale")); err != nil {
 		return err
 	}
 	for _, side := range []struct {
@@ -65,7 +66,7 @@ func (m Matrix) check(spec Spec) error {
 			return fmt.Errorf("row %s has %d values for %d columns: give as many of each", named(m.Rows[i], i), len(row), len(m.Columns))
 		}
 		for k, v := range row {
-			if math.IsNaN(v) {
+			if !finite(v) {
 				continue
 			}
 			known++
@@ -75,7 +76,7 @@ func (m Matrix) check(spec Spec) error {
 		}
 	}
 	if known == 0 {
-		return fmt.Errorf("no value is known: give at least one that is not NaN")
+		return fmt.Errorf("no value is known: give at least one that is a finite number")
 	}
 	return nil
 }
@@ -91,6 +92,9 @@ func (m Matrix) extremes() (low, high peak) {
 	low.value, high.value = math.Inf(1), math.Inf(-1)
 	for i, row := range m.Values {
 		for k, v := range row {
+			if !finite(v) {
+				continue
+			}
 			if v < low.value {
 				low = peak{i, k, v}
 			}
@@ -108,7 +112,7 @@ func (h *heat) format() [][]string {
 	for i, row := range h.Values {
 		all[i] = make([]string, len(row))
 		for k, v := range row {
-			if !math.IsNaN(v) {
+			if finite(v) {
 				all[i][k] = strings.Replace(fmt.Sprintf("%.3g", v), "e+0", "e", 1)
 			}
 		}
@@ -129,18 +133,32 @@ func (h *heat) describe(low, high peak) string {
 		label = "values"
 	}
 	text := fmt.Sprintf("Heat map of %s, %d rows by %d columns: lowest %s; highest %s.", label, len(h.Rows), len(h.Columns), cell(low), cell(high))
-	missing := 0
-	for _, row := range h.Values {
-		for _, v := range row {
-			if math.IsNaN(v) {
-				missing++
-			}
-		}
-	}
-	if missing > 0 {
+	if missing := h.missing(); missing > 0 {
 		text += fmt.Sprintf(" Not measured: %d.", missing)
 	}
 	return headline(h.spec) + text
+}
+
+// missing returns the number of cells without a value.
+func (m Matrix) missing() (n int) {
+	for _, row := range m.Values {
+		for _, v := range row {
+			if !finite(v) {
+				n++
+			}
+		}
+	}
+	return n
+}
+
+func (h *heat) legend() []entry {
+	if h.missing() == 0 {
+		return nil
+	}
+	return []entry{{"no value", func(c draw.Canvas, box draw.Rectangle) {
+		hatch(c, stroke(middle, 0.75), []draw.Rectangle{inset(box)})
+		c.Stroke(inset(box).Path(), stroke(soft, 0.75))
+	}}}
 }
 
 // heat is a heat map before it is drawn.
@@ -220,7 +238,7 @@ func (h *heat) drawCells(c draw.Canvas, box draw.Rectangle) {
 	var unknown []draw.Rectangle
 	for i, row := range h.Values {
 		for k, v := range row {
-			if math.IsNaN(v) {
+			if !finite(v) {
 				unknown = append(unknown, h.cell(box, i, k))
 				continue
 			}
@@ -292,7 +310,7 @@ func (h *heat) image(box draw.Rectangle) image.Image {
 		row := h.Values[y*len(h.Rows)/t]
 		for x := range w {
 			colour := white
-			if v := row[x*len(h.Columns)/w]; !math.IsNaN(v) {
+			if v := row[x*len(h.Columns)/w]; finite(v) {
 				colour = h.classes.colours[h.classes.of(v)]
 			} else if (x+y)%4 == 0 {
 				colour = middle

@@ -44,6 +44,9 @@ func classesOf(axis Axis, low, high float64) classes {
 	var k classes
 	if axis.Log {
 		k.edges = logEdges(low, high)
+		if axis.fixed() {
+			k.edges[0], k.edges[len(k.edges)-1] = low, high
+		}
 	} else {
 		k.edges = roundEdges(low, high, axis.fixed())
 	}

@@ -11,6 +11,7 @@ import (
 	"unicode"
 
 	"github.com/faultline-go/faultline/pkg/check"
+	"github.com/faultline-go/faultline/pkg/internal/system/convert"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -23,14 +24,18 @@ const mostOperations = 300
 //
 // The verdict is written above the picture, and the offending operation has a thick
 // outline and a cross. If the verdict has an order that explains the history, the
-// operations are numbered in that order. Spec.X is time in seconds, and only its Label,
-// Marks and Spans are used.
+// operations are numbered in that order. Spec.X is time. Its range, Marks and Spans are in
+// seconds, unless it has another Unit. A range selects the operations that overlap it.
 //
 // If the history is too large to draw, History shows the operations around the violation.
 func History(spec Spec, operations []sim.Operation, verdict check.Verdict) *Picture {
 	h := &history{spec: spec, ops: operations, verdict: verdict}
 	if err := h.check(); err != nil {
 		return failed("history: %w", err)
+	}
+	h.crop()
+	if n := len(h.ops); n == 0 || n > mostOperations && !h.pointsAtViolation() {
+		return failed("history: there are %d operations: give 1 to %d, such as those in a range of X, or a verdict that names a violation", n, mostOperations)
 	}
 	if len(h.ops) <= mostOperations {
 		h.gather()
@@ -70,20 +75,43 @@ func (h *history) check() error {
 	if err := h.spec.check(); err != nil {
 		return err
 	}
-	if n := len(h.ops); n == 0 || n > mostOperations && !h.pointsAtViolation() {
-		return fmt.Errorf("there are %d operations: give 1 to %d, such as those of a part of the run, or a verdict that names a violation", n, mostOperations)
-	}
+	end := time.Duration(0)
 	for i, o := range h.ops {
+		end = max(end, o.Invoked, o.Returned)
 		if o.Invoked < 0 || !o.Pending && o.Returned < o.Invoked {
 			return fmt.Errorf("operation %d goes from %v to %v: it must begin at 0 or later and end after that", i, o.Invoked, o.Returned)
 		}
 	}
 	for _, i := range append([]int{h.verdict.Offending}, h.verdict.Order...) {
-		if i >= len(h.ops) {
+		if i >= len(h.ops) && len(h.ops) > 0 {
 			return fmt.Errorf("the verdict refers to operation %d, but there are only %d: give the history that was checked", i, len(h.ops))
 		}
 	}
-	return nil
+	return h.spec.checkTime(end)
+}
+
+// crop drops the operations outside the range of X. The others keep their numbers.
+func (h *history) crop() {
+	if !h.spec.X.fixed() || len(h.ops) == 0 {
+		return
+	}
+	from, to := h.spec.X.window(0, 0)
+	all, places := h.ops, make([]int, len(h.ops))
+	h.ops = nil
+	for i, o := range all {
+		places[i] = -1
+		if o.Invoked < to && (o.Pending || o.Returned >= from) {
+			places[i] = len(h.ops)
+			h.ops = append(h.ops, o)
+		}
+	}
+	moved := func(i int) int {
+		if i < 0 {
+			return i
+		}
+		return places[i]
+	}
+	h.verdict.Offending, h.verdict.Order = moved(h.verdict.Offending), convert.All(h.verdict.Order, moved)
 }
 
 // gather finds the rows, the numbers and the range of time.
@@ -101,6 +129,7 @@ func (h *history) gather() {
 		h.zoom()
 	}
 	h.to += max((h.to-h.from)/25, 1) // so that a pending operation is seen to go on
+	h.from, h.to = h.spec.X.window(h.from, h.to)
 	h.number, h.row = make([]int, len(h.ops)), make([]int, len(h.ops))
 	if h.verdict.Passed() {
 		for n, i := range h.verdict.Order {

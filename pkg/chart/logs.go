@@ -1,6 +1,7 @@
 package chart
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -66,7 +67,7 @@ func Logs(spec Spec, logs ...Log) *Picture {
 }
 
 func (t *logTable) check() error {
-	if err := t.spec.check(); err != nil {
+	if err := cmp.Or(t.spec.check(), t.spec.X.checkLabelOnly("X", "the entries")); err != nil {
 		return err
 	}
 	if n := len(t.logs); n == 0 || n > mostReplicas {

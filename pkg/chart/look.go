@@ -4,6 +4,7 @@ import (
 	"image/color"
 	"math"
 
+	"github.com/faultline-go/faultline/pkg/internal/system/convert"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
 )
 
@@ -14,6 +15,7 @@ type look struct {
 	width          draw.Length // of the line
 	depth          int         // how many layers of other series lie on it
 	lined, markers bool
+	dense          bool // the line's strokes nearly touch, so dashes would form a false pattern
 	banded         bool // an interval is drawn as a band around the line
 }
 
@@ -27,6 +29,9 @@ func (l look) dash() int { return (l.index + l.index/len(palette)) % len(dashes)
 func (l look) line() draw.LineStyle {
 	if l.depth > 0 {
 		return stroke(pale(l.colour, 0.45), lineWidth+4*draw.Length(l.depth))
+	}
+	if l.dense {
+		return stroke(l.colour, l.width)
 	}
 	var pattern []draw.Length
 	for _, dash := range dashes[l.dash()] {
@@ -94,49 +99,60 @@ func polygon(path draw.Path, at draw.Point, r draw.Length, corners int, turn flo
 	return path
 }
 
+// mostMarkers is how many markers of one series keep their shape. More are drawn as dots.
+const mostMarkers = 450
+
 // points draws markers, all of a series in two paths: full and hollow.
 type points struct {
 	x, y   []float64
 	hollow []bool
 	look   look
-	budget int
 }
 
-// plot draws markers that fall on the same half point once;
-// more than the budget are drawn at every k-th place, and smaller.
-func (m *points) plot(c draw.Canvas, a axes) {
+// spots returns the places of the full or the hollow markers, rounded to half points, each once.
+func (m *points) spots(c draw.Canvas, a axes, hollow bool) (spots []draw.Point) {
 	tx, ty := a.transforms(c)
-	type spot struct {
-		at     draw.Point
-		hollow bool
-	}
-	seen := map[spot]bool{}
-	var spots []spot
+	seen := map[draw.Point]bool{}
 	for i := range m.x {
-		s := spot{at: draw.Point{X: halves(tx(m.x[i])), Y: halves(ty(m.y[i]))}}
-		s.hollow = len(m.hollow) > 0 && m.hollow[i]
-		if isNear(c.Rectangle, s.at) && !seen[s] {
-			seen[s] = true
-			spots = append(spots, s)
+		at := draw.Point{X: halves(tx(m.x[i])), Y: halves(ty(m.y[i]))}
+		if hollow == (len(m.hollow) > 0 && m.hollow[i]) && isNear(c.Rectangle, at) && !seen[at] {
+			seen[at] = true
+			spots = append(spots, at)
 		}
 	}
+	return spots
+}
+
+func (m *points) plot(c draw.Canvas, a axes) {
+	full, hollow := m.spots(c, a, false), m.spots(c, a, true)
 	r := draw.Length(2.6)
-	if len(spots) > 100 {
+	if len(full)+len(hollow) > 100 {
 		r = 1.6
 	}
-	budget := max(m.budget/4, 1)
-	every := (len(spots) + budget - 1) / budget
-	var full, open draw.Path
-	for i := 0; i < len(spots); i += max(every, 1) {
-		if spots[i].hollow {
-			open = m.look.marker(open, spots[i].at, r)
-		} else {
-			full = m.look.marker(full, spots[i].at, r)
+	markers := func(spots []draw.Point) (path draw.Path) {
+		for _, at := range spots {
+			path = m.look.marker(path, at, r)
 		}
+		return path
 	}
-	c.Fill(full, m.look.colour)
-	c.Fill(open, white)
-	c.Stroke(open, stroke(m.look.colour, 1))
+	if len(full) > mostMarkers {
+		drawDots(c, full, 3*pixel, m.look.colour)
+	} else {
+		c.Fill(markers(full), m.look.colour)
+	}
+	if len(hollow) > mostMarkers {
+		drawDots(c, hollow, 4*pixel, m.look.colour)
+		drawDots(c, hollow, 2*pixel, white)
+	} else {
+		c.Fill(markers(hollow), white)
+		c.Stroke(markers(hollow), stroke(m.look.colour, 1))
+	}
+}
+
+// drawDots draws a square at each spot. Squares that touch become one stroke, which keeps a cloud's file small.
+func drawDots(c draw.Canvas, spots []draw.Point, side draw.Length, colour color.Color) {
+	dots := convert.All(spots, func(at draw.Point) upright { return upright{at.X, at.Y - side/2, at.Y + side/2} })
+	c.Stroke(draw.Lines(mergeUprights(dots, 2*pixel)...), stroke(colour, side))
 }
 
 // isNear tells whether a rounded point is in a box, or on its edge.
@@ -153,28 +169,30 @@ type area struct {
 }
 
 func (r area) plot(c draw.Canvas, a axes) {
-	tx, ty := a.transforms(c)
-	corners := make([]draw.Point, len(r.outline))
-	for i, at := range r.outline {
-		corners[i] = draw.Point{X: tx(at.X), Y: ty(at.Y)}
-	}
-	c.Fill(draw.Area(c.ClipArea(corners)), r.colour)
+	c.Fill(draw.Area(c.ClipArea(a.place(c, r.outline))), r.colour)
 }
 
-// whiskers draws intervals as vertical lines with short ends, at most so many.
+// whiskers draws intervals as vertical lines, which have short ends unless they are many.
 type whiskers struct {
 	x, low, high []float64
 	line         draw.LineStyle
-	most         int
 }
 
 func (w whiskers) plot(c draw.Canvas, a axes) {
 	tx, ty := a.transforms(c)
+	var strokes []upright
+	for i, x := range w.x {
+		if c.ContainsX(tx(x)) {
+			strokes = append(strokes, upright{tx(x), ty(w.low[i]), ty(w.high[i])})
+		}
+	}
 	var lines [][]draw.Point
-	every := 1 + (len(w.x)-1)/max(w.most, 1)
-	for i := 0; i < len(w.x); i += every {
-		x, low, high := tx(w.x[i]), ty(w.low[i]), ty(w.high[i])
-		lines = append(lines, whisker(x, low, high, 3)...)
+	if len(strokes) > fewPoints {
+		lines = mergeUprights(strokes, pixel)
+	} else {
+		for _, s := range strokes {
+			lines = append(lines, whisker(s.x, s.low, s.high, 3)...)
+		}
 	}
 	c.Stroke(draw.Lines(c.ClipLines(lines...)...), w.line)
 }

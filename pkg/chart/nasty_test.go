@@ -66,12 +66,26 @@ func TestNasty(t *testing.T) {
 			if err := p.Err(); err != nil {
 				t.Fatal(err)
 			}
-			svg := sound(t, p)
+			svg := sound(t, p, mostBytes(p))
 			if mustSVG(t, p) != svg {
 				t.Error("the same data gives another SVG")
 			}
 		})
 	}
+}
+
+// mostBytes allows 30 KB for each line, band edge or cloud: four corners in each pixel column.
+func mostBytes(p *Picture) int {
+	size := 64_000
+	for _, l := range layersOf(p) {
+		switch l.(type) {
+		case curve, *points:
+			size += 30_000
+		case area:
+			size += 60_000
+		}
+	}
+	return size
 }
 
 // TestManyBars: panels of histograms stay small, and no value is lost when

@@ -137,13 +137,8 @@ func (s *scene) phasesText() (text string) {
 // shown returns a moment as the time axis counts it.
 func (s *scene) shown(at time.Duration) time.Duration { return at - s.view.Origin }
 
-// annotateTime draws the spans and marks of a time axis, whose values are
-// seconds, behind the rows. Their labels go above the rows.
-func annotateTime(c draw.Canvas, rows timeRows, axis Axis) {
-	box := rows.box
-	x := func(seconds float64) draw.Length {
-		return box.Min.X + box.Size().X*draw.Length((seconds-rows.from.Seconds())/(rows.to-rows.from).Seconds())
-	}
+// annotateAbove draws the spans and marks of an X axis across a box, with their labels above it.
+func annotateAbove(c draw.Canvas, box draw.Rectangle, axis Axis, x func(float64) draw.Length) {
 	b := &board{frame: boxAt(c.Min.X, box.Max.Y, c.Max.X, box.Max.Y+timeNoteRoom)}
 	label := func(text string, centre draw.Length) {
 		st := bold(smallSize, ink)
@@ -169,3 +164,11 @@ func annotateTime(c draw.Canvas, rows timeRows, axis Axis) {
 
 // timeNoteRoom is the height of the labels of a time axis' spans and marks.
 const timeNoteRoom = draw.Length(12)
+
+// noteRoom returns the height that annotateAbove needs for an axis.
+func (a Axis) noteRoom() draw.Length {
+	if a.annotated() {
+		return timeNoteRoom
+	}
+	return 0
+}

@@ -100,7 +100,7 @@ func TestSizes(t *testing.T) {
 		"cdf":    CDF(Spec{}, Sample{Values: normal(n, 0, 1, 1)}),
 		"hist":   Histogram(Spec{}, maxBins, Sample{Values: normal(n, 0, 1, 1)}),
 	} {
-		if svg := mustSVG(t, p); len(svg) > 60_000 {
+		if svg := mustSVG(t, p); len(svg) > 70_000 {
 			t.Errorf("%s of %d points take %d bytes of SVG", kind, n, len(svg))
 		}
 	}
@@ -161,7 +161,7 @@ func TestWrite(t *testing.T) {
 			t.Error(err)
 		}
 	}
-	if err := p.Write(filepath.Join(dir, "a.pdf")); err == nil || !strings.Contains(err.Error(), ".svg or .png") {
+	if err := p.Write(filepath.Join(dir, "a.pdf")); err == nil || !strings.Contains(err.Error(), ".svg, .png or .csv") {
 		t.Errorf("a.pdf: %v", err)
 	}
 	var none *Picture

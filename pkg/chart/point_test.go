@@ -164,7 +164,7 @@ func TestDistributions(t *testing.T) {
 			t.Errorf("%q lacks %q", p.Text(), want)
 		}
 	}
-	for _, bad := range []*Picture{Distributions(Spec{}), Distributions(Spec{}, Sample{}), Distributions(Spec{}, Sample{Values: []float64{math.NaN()}})} {
+	for _, bad := range []*Picture{Distributions(Spec{}), Distributions(Spec{}, Sample{}), Distributions(Spec{}, Sample{Values: []float64{math.Inf(-1)}})} {
 		if bad.Err() == nil {
 			t.Error("bad data is drawn")
 		}

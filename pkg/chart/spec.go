@@ -23,13 +23,14 @@ type Spec struct {
 	Width, Height int
 	// LineWidth is the width of the lines of [Lines] and [CDF] in pixels, up to 8. Set it for
 	// a projector, or if lines overlap on purpose. By default, lines are 2 pixels wide, or
-	// wider if others would hide them.
+	// wider if others would hide them, or thinner if they oscillate too fast for that width.
 	LineWidth int
 }
 
 // Axis is one axis of a chart.
 type Axis struct {
-	// Label is what is measured and Unit its unit, drawn as "time (h)".
+	// Label is what is measured and Unit its unit, drawn as "time (h)". If a chart's data are
+	// durations, the numbers of its Axis are seconds, unless Unit is ns, µs, ms, min or h.
 	Label, Unit string
 	// Log makes the axis logarithmic; data and range must then be positive.
 	Log bool
@@ -63,6 +64,18 @@ type Callout struct {
 }
 
 func (a Axis) fixed() bool { return a.Min != 0 || a.Max != 0 }
+
+func (a Axis) annotated() bool { return len(a.Marks)+len(a.Spans) > 0 }
+
+func (s Spec) annotated() bool { return s.X.annotated() || s.Y.annotated() || len(s.Callouts) > 0 }
+
+// checkLabelOnly refuses the settings that need a scale, for an axis that lists things.
+func (a Axis) checkLabelOnly(name, of string) error {
+	if a.fixed() || a.Log || a.annotated() {
+		return fmt.Errorf("axis %s lists %s and has no scale: leave out its Min, Max, Log, Marks and Spans", name, of)
+	}
+	return nil
+}
 
 func (s Spec) size() (w, h draw.Length) {
 	if s.Width == 0 {

@@ -1,86 +1,90 @@
 package chart
 
 import (
+	"cmp"
 	"math"
 	"slices"
-	"sort"
+
+	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
 )
 
-// pointBudget is how many points the lines of one chart have together, more or
-// less: enough for every pixel, and a small file.
-const pointBudget = 1800
+// Thinning keeps files small. It works on the canvas, where the size of a pixel is known,
+// and removes only what cannot be seen there.
+const (
+	fewPoints       = 200 // a line with no more is drawn as it is
+	straightEnough  = pixel / 10
+	longestStraight = 32 // points that one segment replaces, which bounds the work
+)
 
-// thin keeps about budget points of a line, those that tell most.
-func thin(x, y []float64, budget int, log bool) []xy {
-	var out []xy
-	for _, i := range thinned(x, y, budget, log) {
-		out = append(out, xy{X: x[i], Y: y[i]})
+// thin returns a line that covers the same pixels of a box with fewer corners. Of neighbours
+// in one pixel column it keeps the first, lowest, highest and last, as M4 does (Jugel et al. 2014).
+func thin(line []draw.Point, box draw.Rectangle) []draw.Point {
+	if len(line) <= fewPoints {
+		return line
 	}
-	return out
-}
-
-// thinned are the indices of about budget points of a line, those that tell most. Where X grows it
-// takes columns of equal width, otherwise runs of neighbours; of each it keeps
-// the first, lowest, highest and last point, so that no peak is lost.
-func thinned(x, y []float64, budget int, log bool) (out []int) {
-	if len(x) <= budget {
-		for i := range x {
-			out = append(out, i)
-		}
-		return out
+	column := func(i int) draw.Length {
+		return columnAt(clampLength(line[i].X, box.Min.X-2*pixel, box.Max.X+2*pixel), pixel)
 	}
-	for _, r := range runs(x, max(budget/4, 1), log) {
-		low, high := r[0], r[0]
-		for i := r[0]; i < r[1]; i++ {
-			if y[i] < y[low] {
-				low = i
+	var kept []draw.Point
+	for from, to := 0, 0; from < len(line); from = to {
+		low, high := from, from
+		for own := column(from); to < len(line) && column(to) == own; to++ {
+			if line[to].Y < line[low].Y {
+				low = to
 			}
-			if y[i] > y[high] {
-				high = i
+			if line[to].Y > line[high].Y {
+				high = to
 			}
 		}
-		last := -1
-		for _, i := range []int{r[0], min(low, high), max(low, high), r[1] - 1} {
-			if i > last {
-				out, last = append(out, i), i
-			}
-		}
+		kept = append(kept, line[from], line[min(low, high)], line[max(low, high)], line[to-1])
 	}
-	return out
+	return straighten(slices.Compact(kept))
 }
 
-// runs cuts the indices of x into at most n runs, each [from, to).
-func runs(x []float64, n int, log bool) [][2]int {
-	column := func(i int) int { return i * n / len(x) }
-	if slices.IsSorted(x) && x[0] < x[len(x)-1] {
-		scale := func(v float64) float64 { return v }
-		if log {
-			scale = math.Log
-		}
-		first, width := scale(x[0]), scale(x[len(x)-1])-scale(x[0])
-		column = func(i int) int { return min(int((scale(x[i])-first)/width*float64(n)), n-1) }
-	}
-	var out [][2]int
-	for from := 0; from < len(x); {
-		// The columns never decrease, so a binary search finds the end of a run.
-		current := column(from)
-		to := from + sort.Search(len(x)-from, func(i int) bool { return column(from+i) != current })
-		out, from = append(out, [2]int{from, to}), to
-	}
-	return out
+// columnAt returns the middle of the column that holds x, among columns of the given width.
+func columnAt(x, width draw.Length) draw.Length {
+	return draw.Length(math.Floor(float64(x/width))+0.5) * width
 }
 
-// thinBand keeps about budget points of an interval around a line: of each of
-// thin's columns or runs the lowest and the highest value.
-func thinBand(s Series, budget int, log bool) (x, low, high []float64) {
-	if len(s.X) <= budget/2 {
-		return s.X, s.Low, s.High
+// straighten removes the corners at which a line does not visibly bend.
+func straighten(line []draw.Point) []draw.Point {
+	kept, from := []draw.Point{line[0]}, 0
+	for to := 2; to < len(line); to++ {
+		strays := func(p draw.Point) bool { return distanceToSegment(p, line[from], line[to]) > straightEnough }
+		if to-from > longestStraight || slices.ContainsFunc(line[from+1:to], strays) {
+			from = to - 1
+			kept = append(kept, line[from])
+		}
 	}
-	for _, r := range runs(s.X, max(budget/4, 1), log) {
-		x = append(x, s.X[r[0]])
-		low, high = append(low, slices.Min(s.Low[r[0]:r[1]])), append(high, slices.Max(s.High[r[0]:r[1]]))
+	return append(kept, line[len(line)-1])
+}
+
+func distanceToSegment(p, from, to draw.Point) draw.Length {
+	if from == to {
+		return length(p, from)
 	}
-	// The band reaches as far as the line.
-	last := len(low) - 1
-	return append(x, s.X[len(s.X)-1]), append(low, low[last]), append(high, high[last])
+	d, v := to.Sub(from), p.Sub(from)
+	part := clampLength((v.X*d.X+v.Y*d.Y)/(d.X*d.X+d.Y*d.Y), 0, 1)
+	return length(p, between(from, to, float64(part)))
+}
+
+// upright is a vertical stroke.
+type upright struct{ x, low, high draw.Length }
+
+// mergeUprights moves strokes to the middles of columns of the given width, and joins those that overlap there.
+func mergeUprights(strokes []upright, width draw.Length) (lines [][]draw.Point) {
+	for i := range strokes {
+		strokes[i].x = columnAt(strokes[i].x, width)
+	}
+	slices.SortFunc(strokes, func(a, b upright) int { return cmp.Or(cmp.Compare(a.x, b.x), cmp.Compare(a.low, b.low)) })
+	var top *draw.Point // of the last line
+	for _, s := range strokes {
+		if top != nil && top.X == s.x && s.low <= top.Y {
+			top.Y = max(top.Y, s.high)
+			continue
+		}
+		line := []draw.Point{{X: s.x, Y: s.low}, {X: s.x, Y: s.high}}
+		lines, top = append(lines, line), &line[1]
+	}
+	return lines
 }

@@ -1,6 +1,9 @@
 package chart
 
 import (
+	"cmp"
+	"errors"
+	"fmt"
 	"math"
 	"slices"
 	"time"
@@ -23,11 +26,63 @@ func unitOf(end time.Duration) axisUnit {
 	return axisUnits[slices.IndexFunc(axisUnits, func(u axisUnit) bool { return float64(end)/u.size >= u.from })]
 }
 
-func timeLabel(axis Axis, unit string) string {
-	if axis.Label == "" {
-		return "virtual time (" + unit + ")"
+// timeUnit returns the unit of time that an axis names, or else seconds and false.
+func (a Axis) timeUnit() (axisUnit, bool) {
+	_, name := a.measured()
+	i := slices.IndexFunc(axisUnits, func(u axisUnit) bool { return u.name == name })
+	if i < 0 {
+		return axisUnit{name: "s", size: 1e9}, false
 	}
-	return clean(axis.Label + " (" + unit + ")")
+	return axisUnits[i], true
+}
+
+// shownUnit returns the unit in which a time axis that ends at a moment is numbered.
+func (a Axis) shownUnit(end time.Duration) axisUnit {
+	if unit, named := a.timeUnit(); named {
+		return unit
+	}
+	return unitOf(end)
+}
+
+// moment returns the time that a number of a time axis stands for.
+func (a Axis) moment(v float64) time.Duration {
+	const farthest = 1 << 61 // so that differences do not overflow
+	unit, _ := a.timeUnit()
+	return time.Duration(math.Round(min(max(v*unit.size, -farthest), farthest)))
+}
+
+// window returns the range of a time axis: its own, or else the given one.
+func (a Axis) window(from, to time.Duration) (time.Duration, time.Duration) {
+	if a.fixed() {
+		return a.moment(a.Min), a.moment(a.Max)
+	}
+	return from, to
+}
+
+// checkTime says why X cannot be the time axis of data that end at a moment, if it cannot.
+func (s Spec) checkTime(end time.Duration) error {
+	const sliver = 200 // data on a smaller part of the axis cannot be read
+	_, named := s.X.timeUnit()
+	_, unit := s.X.measured()
+	from, to := s.X.window(0, 1)
+	switch {
+	case s.X.Log:
+		return errors.New("axis X is time, and cannot be logarithmic: leave out Log")
+	case len(s.Callouts) > 0:
+		return errors.New("there is no axis Y for a callout: use X.Marks")
+	case unit != "" && !named:
+		return fmt.Errorf("axis X is time, but has the unit %q: give ns, µs, ms, s, min or h", unit)
+	case from >= to:
+		return fmt.Errorf("axis X goes from %v to %v: give a longer range", from, to)
+	case s.X.fixed() && !named && end > 0 && end < to/sliver:
+		return fmt.Errorf(`X.Max is %v seconds, but the data end at %v: give it in seconds, or set X.Unit, such as "ms"`, s.X.Max, end)
+	}
+	return nil
+}
+
+func timeLabel(axis Axis, unit string) string {
+	label, _ := axis.measured()
+	return labelled(cmp.Or(label, "virtual time"), unit)
 }
 
 // timeRows are rows, one for each name, over an axis of time.
@@ -52,11 +107,9 @@ func drawRows(c draw.Canvas, axis Axis, names []string, room draw.Length, from, 
 	box.Max.X -= 6
 	box.Max.Y -= room
 	box.Min.Y += 34
-	if len(axis.Spans)+len(axis.Marks) > 0 {
-		box.Max.Y -= timeNoteRoom
-	}
+	box.Max.Y -= axis.noteRoom()
 	rows := timeRows{box, box.Size().Y / draw.Length(len(names)), from, to}
-	annotateTime(c, rows, axis)
+	annotateAbove(c, box, axis, func(v float64) draw.Length { return rows.x(axis.moment(v)) })
 	drawTime(c, box, from, to, axis)
 	s.XAlign, s.YAlign = draw.XRight, draw.YCenter
 	for i := 0; i < len(names); i += every(labelSize, rows.height) {
@@ -67,7 +120,7 @@ func drawRows(c draw.Canvas, axis Axis, names []string, room draw.Length, from, 
 
 // drawTime draws a time axis under a box, 34 points high, and its lines.
 func drawTime(c draw.Canvas, box draw.Rectangle, from, to time.Duration, axis Axis) {
-	unit := unitOf(to)
+	unit := axis.shownUnit(to)
 	low, high := float64(from)/unit.size, float64(to)/unit.size
 	s := style(tickSize, ink)
 	s.XAlign, s.YAlign = draw.XCenter, draw.YTop

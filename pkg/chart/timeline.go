@@ -36,7 +36,7 @@ const (
 // States draws a timeline of each process's states, with the processes in order of first
 // appearance. The states leader, candidate, follower and down have fixed styles, and other
 // states get the remaining ones. The spans of one process must not overlap. spec.X is
-// time, and only its label is used.
+// time. Its range, Marks and Spans are in seconds, unless it has another Unit.
 //
 // A state that names a colour, such as "locked red in round 2", is drawn in that colour, and
 // states with none or several are then grey. Its bar is solid if it says decided, chosen, committed,
@@ -51,6 +51,9 @@ func States(spec Spec, spans []StateSpan, moments ...Moment) *Picture {
 		return failed("states: %w", err)
 	}
 	l.gather()
+	if len(l.spans) == 0 {
+		return failed("states: no span lies between %v and %v: widen the range of X", l.from, l.to)
+	}
 	l.makeRoom()
 	picture := l.sheet(l.legend(l.unlabelled())).picture(l.describe())
 	picture.repeatsLabels = true
@@ -62,7 +65,8 @@ func States(spec Spec, spans []StateSpan, moments ...Moment) *Picture {
 // nil, the states are those set with Env.Status. A crashed process is "down" until it
 // restarts. A paused process is "paused" until it resumes, and then returns to its
 // previous state. A server that never has a state, while others do, has the state "no status".
-// If the trace ends with a change of state or soon after a decision, the periods last a little
+// The last periods end when the run does, even if nothing happens in them; see [sim.Trace.End].
+// If the run ends with a change of state or soon after a decision, the periods last a little
 // longer, so that it is visible. The function state is called once for each event of a server,
 // in the order of that server's events, so it may remember earlier ones.
 func StatesOf(t *sim.Trace, state func(sim.Event) (string, bool)) []StateSpan {
@@ -76,7 +80,7 @@ func StatesOf(t *sim.Trace, state func(sim.Event) (string, bool)) []StateSpan {
 	for id := range rows {
 		rows[id] = statesOfOne(t, sim.ID(id), state)
 	}
-	end := endOfStates(rows, t.Events[len(t.Events)-1].At)
+	end := endOfStates(rows, max(t.End, t.Events[len(t.Events)-1].At))
 	start := end
 	for _, row := range rows {
 		if len(row) > 0 {
@@ -92,7 +96,7 @@ func StatesOf(t *sim.Trace, state func(sim.Event) (string, bool)) []StateSpan {
 	return slices.Concat(rows...)
 }
 
-// endOfStates returns when the states that outlast a trace end, given the time of its last event.
+// endOfStates returns when the states that outlast a trace end, given the end of its run.
 func endOfStates(rows [][]StateSpan, last time.Duration) time.Duration {
 	end := last
 	for _, s := range slices.Concat(rows...) {
@@ -155,7 +159,7 @@ func (l *timeline) check() error {
 	if len(l.spans) == 0 {
 		return fmt.Errorf("there is no span: give at least one, or have the nodes report their state with Env.Status")
 	}
-	of := map[string][]StateSpan{}
+	of, end := map[string][]StateSpan{}, time.Duration(0)
 	names, states := map[string]bool{}, map[string]bool{}
 	for i, s := range l.spans {
 		if s.From < 0 || s.To <= s.From {
@@ -163,6 +167,7 @@ func (l *timeline) check() error {
 		}
 		names[s.Name], states[l.kindOf(s.State)] = true, true
 		of[s.Name] = append(of[s.Name], s)
+		end = max(end, s.To)
 	}
 	for _, s := range l.spans {
 		list := of[s.Name]
@@ -187,13 +192,19 @@ func (l *timeline) check() error {
 			return fmt.Errorf("moment %q is at %v: time begins at 0", clean(m.Text), m.At)
 		}
 	}
-	return nil
+	return l.spec.checkTime(end)
+}
+
+// visible returns the part of a span that lies within the time axis.
+func (l *timeline) visible(s StateSpan) (from, to time.Duration) {
+	return max(s.From, l.from), min(s.To, l.to)
 }
 
 func (l *timeline) describe() string {
 	held, periods := map[string]time.Duration{}, map[string]int{}
 	for _, s := range l.spans {
-		held[s.State] += s.To - s.From
+		from, to := l.visible(s)
+		held[s.State] += to - from
 		periods[s.State]++
 	}
 	text := fmt.Sprintf("States of %d processes from %v to %v; total time in each state: %s.", len(l.names), l.from, l.to,
@@ -222,17 +233,21 @@ type timeline struct {
 	column draw.Length // the room after the rows, for decisions that do not fit their bars
 }
 
-// gather finds the rows, the states with their looks, and the range of time.
+// gather finds the rows, the states with their looks, and the range of time. It drops the spans outside that range.
 func (l *timeline) gather() {
 	l.from, l.to, l.looks = l.spans[0].From, l.spans[0].To, map[string]stateLook{}
 	for _, s := range l.spans {
 		if !slices.Contains(l.names, s.Name) {
 			l.names = append(l.names, s.Name)
 		}
+		l.from, l.to = min(l.from, s.From), max(l.to, s.To)
+	}
+	l.from, l.to = l.spec.X.window(l.from, l.to)
+	l.spans = slices.DeleteFunc(slices.Clone(l.spans), func(s StateSpan) bool { return s.To <= l.from || s.From >= l.to })
+	for _, s := range l.spans {
 		if !slices.Contains(l.states, s.State) {
 			l.states = append(l.states, s.State)
 		}
-		l.from, l.to = min(l.from, s.From), max(l.to, s.To)
 	}
 	order := []string{"leader", "primary", "candidate", "follower", "backup", "", "paused", "down", noStatus}
 	rank := func(state string) int {

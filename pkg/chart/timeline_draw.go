@@ -61,7 +61,7 @@ const (
 
 func (l *timeline) wanted() draw.Length {
 	row := min(l.row, 560/draw.Length(len(l.names)))
-	return row*draw.Length(len(l.names)) + l.head() + 36
+	return row*draw.Length(len(l.names)) + l.head() + l.spec.X.noteRoom() + 36
 }
 
 // head is the room for the moments' texts: a line each, up to four.
@@ -119,7 +119,8 @@ func (l *timeline) bars(box draw.Rectangle, row draw.Length, x func(time.Duratio
 		outcomes := l.outcomes()
 		for _, s := range l.spans {
 			text := fmt.Sprintf("%s: %s from %v to %v (%v)", s.Name, s.State, s.From, s.To, s.To-s.From)
-			box := at(s.Name, x(s.From), max(x(s.To), x(s.From)+0.5), l.looks[s.State].height)
+			from, to := l.visible(s)
+			box := at(s.Name, x(from), max(x(to), x(from)+0.5), l.looks[s.State].height)
 			list = append(list, bar{text, s.State, box, s == outcomes[s.Name]})
 		}
 		return list
@@ -132,7 +133,8 @@ func (l *timeline) bars(box draw.Rectangle, row draw.Length, x func(time.Duratio
 				continue
 			}
 			share := func(t time.Duration) float64 { return float64(t-l.from) / float64(l.to-l.from) * float64(places) }
-			first, last := int(share(s.From)), min(int(share(s.To)), places-1)
+			from, to := l.visible(s)
+			first, last := int(share(from)), min(int(share(to)), places-1)
 			for i := min(first, places-1); i <= last; i++ {
 				if cells[i] == "" {
 					cells[i] = s.State
@@ -200,7 +202,7 @@ func (l *timeline) drawMoments(c draw.Canvas, box draw.Rectangle, x func(time.Du
 		}
 		at, top := x(m.At), box.Max.Y
 		if i < 4 {
-			top += momentRow * draw.Length(min(len(l.moments), 4)-i)
+			top += l.spec.X.noteRoom() + momentRow*draw.Length(min(len(l.moments), 4)-i)
 			text := fit(s, clean(m.Text), box.Size().X/2)
 			from := min(at+3, box.Max.X-s.Width(text))
 			c.Write(s, draw.Point{X: from, Y: top - momentRow + 2}, text)

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"image/color"
-	"math"
 	"slices"
 	"strings"
 
@@ -100,37 +99,48 @@ func seriesName(name string, i int, y Axis) string {
 	return cmp.Or(clean(name), label, fmt.Sprint(i+1)) + ": "
 }
 
-// say is the value of a series at a place of X, if it has one there.
+// neighbours returns the indices of the two points between which a series is drawn at a place of X.
+// They are equal at a point or on a step, and -1 where nothing is drawn.
 // The caller says whether s.X is sorted, because finding out takes a pass over all points.
-func (s Series) say(axis Axis, x float64, sorted bool) string {
+func (s Series) neighbours(x float64, sorted bool) (before, after int) {
 	i, found := slices.BinarySearch(s.X, x)
-	if !sorted {
+	switch {
+	case !sorted:
 		i = slices.Index(s.X, x)
-		found = i >= 0
+		return i, i
+	case found:
+		return i, i
+	case s.Points || i == 0 || i == len(s.X):
+		return -1, -1
+	case s.Steps:
+		return i - 1, i - 1
 	}
-	if found {
-		if math.IsNaN(s.Y[i]) {
-			return "no value"
-		}
-		text := axis.amount(s.Y[i])
-		if len(s.Low) > 0 && fourDigits(s.Low[i]) != fourDigits(s.High[i]) {
-			text += fmt.Sprintf(" (between %s and %s)", fourDigits(s.Low[i]), fourDigits(s.High[i]))
-		}
-		if len(s.Hollow) > 0 && s.Hollow[i] {
-			text += ", not finished"
-		}
-		return text
+	return i - 1, i
+}
+
+// say is the value of a series at a place of X, if it has one there.
+func (s Series) say(axis Axis, x float64, sorted bool) string {
+	i, next := s.neighbours(x, sorted)
+	if last := s.Len() - 1; last >= 0 && s.Steps && !s.Points && sorted && x > s.X[last] {
+		i, next = last, last
 	}
 	switch {
-	case s.Points || i == 0 || !sorted || math.IsNaN(s.Y[i-1]):
+	case i < 0:
 		return ""
-	case s.Steps:
-		return axis.amount(s.Y[i-1])
-	case i == len(s.X) || math.IsNaN(s.Y[i]):
-		return ""
+	case !s.hasValue(i) || !s.hasValue(next):
+		return "no value"
+	case i != next:
+		part := (x - s.X[i]) / (s.X[next] - s.X[i])
+		return "about " + axis.amount(s.Y[i]+part*(s.Y[next]-s.Y[i]))
 	}
-	part := (x - s.X[i-1]) / (s.X[i] - s.X[i-1])
-	return "about " + axis.amount(s.Y[i-1]+part*(s.Y[i]-s.Y[i-1]))
+	text := axis.amount(s.Y[i])
+	if s.hasInterval(i) && fourDigits(s.Low[i]) != fourDigits(s.High[i]) {
+		text += fmt.Sprintf(" (between %s and %s)", fourDigits(s.Low[i]), fourDigits(s.High[i]))
+	}
+	if len(s.Hollow) > 0 && s.Hollow[i] {
+		text += ", not finished"
+	}
+	return text
 }
 
 // amount is a value of the axis with its unit.

@@ -21,8 +21,10 @@ type SVG struct {
 	// Pages is how many pages wide it is. More than 1: it keeps its width, and a
 	// page is scrolled. Up to 1: it shrinks to the page.
 	Pages float64
-	body  bytes.Buffer
-	tips  []string
+	// Unbounded says that the drawing grows with its data. Its size then takes no room from the tips.
+	Unbounded bool
+	body      bytes.Buffer
+	tips      []string
 }
 
 const (
@@ -46,8 +48,12 @@ func (s *SVG) Document(title, description string) []byte {
 	fmt.Fprintf(&out, "<title>%s</title><desc>%s</desc>\n%s", html.EscapeString(title), html.EscapeString(description), s.body.Bytes())
 	if len(s.tips) > 0 {
 		out.WriteString(`<g class="tips" fill-opacity="0" stroke-opacity="0">` + "\n")
+		limit := int(mostBytes * max(s.Pages, 1))
+		if s.Unbounded {
+			limit += out.Len()
+		}
 		for _, tip := range s.tips {
-			if out.Len()+len(tip) < int(mostBytes*max(s.Pages, 1)) {
+			if out.Len()+len(tip) < limit {
 				out.WriteString(tip)
 			}
 		}
