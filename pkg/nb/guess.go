@@ -16,8 +16,8 @@ type GuessOptions struct {
 	Question string
 	// At is the X at which the reader guesses the value of the first series.
 	At float64
-	// Of the axes, Guess uses the labels, the range of Y, and whether Y is logarithmic. The marks
-	// of X are drawn as lines. Those of Y, if there are any, replace its ticks.
+	// X fits the data, and its marks are drawn as lines. Y needs a range and may be logarithmic.
+	// Its marks, if there are any, replace its ticks. Neither axis can have Spans.
 	X, Y chart.Axis
 	// Names, if not nil, name the X values 0, 1, …, and turn the first series into bars.
 	Names []string
@@ -81,12 +81,20 @@ func (o GuessOptions) check(series []chart.Series) error {
 		return fmt.Errorf("it has %d series: give from 1 to 4", len(series))
 	case slices.ContainsFunc(series, func(s chart.Series) bool { return len(s.X) != len(s.Y) || len(s.X) < 2 }):
 		return errors.New("each series needs as many X as Y values, and at least two")
+	case o.X.Log || o.X.Min != 0 || o.X.Max != 0 || len(o.X.Spans)+len(o.Y.Spans) > 0:
+		return errors.New("the axis X always fits the data, and nothing is shaded: leave out X.Min, X.Max, X.Log and Spans")
+	case slices.ContainsFunc(series, lacksValues):
+		return errors.New("a series has a point that is NaN or infinite: leave it out, or show the series with chart.Lines, which marks gaps")
 	case !slices.Contains(series[0].X, o.At):
 		return fmt.Errorf("the first series has no point at %v: set At to one of its X values", o.At)
 	case o.Names != nil && (len(series) > 1 || len(o.Names) != len(series[0].X)):
 		return errors.New("bars need one series, with one value for each of the Names")
 	}
 	return nil
+}
+
+func lacksValues(s chart.Series) bool {
+	return slices.ContainsFunc(slices.Concat(s.X, s.Y), func(v float64) bool { return math.IsNaN(v) || math.IsInf(v, 0) })
 }
 
 func (o GuessOptions) chart(series []chart.Series) (*guessChart, error) {

@@ -162,10 +162,19 @@ func TestAGuessIsPlacedOnItsAxis(t *testing.T) {
 	for want, o := range map[string]GuessOptions{
 		"would give the answer away": {Question: "?", At: 5},
 		"no point at 6":              {Question: "?", At: 6, Y: chart.Axis{Max: 1}},
+		"always fits the data":       {Question: "?", X: chart.Axis{Log: true}, Y: chart.Axis{Max: 1}},
 		"one value for each":         {Question: "?", Y: chart.Axis{Max: 1}, Names: []string{"a"}},
 	} {
 		if _, err := o.chart(series); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("the error is %v, want %q", err, want)
 		}
+	}
+}
+
+func TestAGuessRefusesAPointWithoutAValue(t *testing.T) {
+	s := chart.Series{X: []float64{0, 1}, Y: []float64{1, math.Inf(1)}}
+	_, err := GuessOptions{Question: "?", Y: chart.Axis{Max: 2}}.chart([]chart.Series{s})
+	if err == nil || !strings.Contains(err.Error(), "NaN or infinite") {
+		t.Errorf("the error is %v", err)
 	}
 }

@@ -25,6 +25,7 @@ type plainOption struct {
 type plainAxis struct {
 	Name, Type string
 	Min, Max   any
+	Inverse    bool
 	Data       []any // the categories
 }
 
@@ -129,27 +130,43 @@ func namesAlgorithm(axes any) bool {
 func (o plainOption) picture() *chart.Picture {
 	kind := o.Series[0].Type
 	for _, s := range o.Series {
-		if s.Type != kind || s.Stack != "" {
+		hasOtherSteps := s.Step != nil && s.Step != false && s.Step != "end"
+		if s.Type != kind || s.Stack != "" || hasOtherSteps {
 			return chart.Failed(errNoStill)
 		}
 	}
-	spec := chart.Spec{Title: o.Title.Text, Note: o.Title.Subtext, X: o.XAxis[0].axis(), Y: o.YAxis[0].axis(), Width: stillWidth}
+	if o.XAxis[0].Inverse || o.YAxis[0].Inverse {
+		return chart.Failed(errNoStill)
+	}
+	spec := chart.Spec{Title: o.Title.Text, Note: o.Title.Subtext, Width: stillWidth}
 	if o.YAxis[0].Type == "category" || len(o.YAxis[0].Data) > 0 { // the chart lies on its side
 		return chart.Failed(errNoStill)
 	}
 	switch kind {
 	case "line":
-		return stillLines(spec, o.XAxis[0], o.Series)
+		return stillLines(spec, o.XAxis[0], o.YAxis[0], o.Series)
 	case "bar":
-		return stillBars(spec, o.XAxis[0].Data, o.Series)
+		return stillBars(spec, o.XAxis[0], o.YAxis[0], o.Series)
 	}
 	return chart.Failed(errNoStill)
 }
 
-func (a plainAxis) axis() chart.Axis {
+// axis returns the axis for some values. If only one end is given, the other is that of the values.
+func (a plainAxis) axis(values []float64) chart.Axis {
 	axis := chart.Axis{Label: a.Name, Log: a.Type == "log"}
 	low, hasMin := a.Min.(float64)
-	if high, hasMax := a.Max.(float64); hasMin && hasMax {
+	high, hasMax := a.Max.(float64)
+	values = slices.DeleteFunc(values, math.IsNaN)
+	if !hasMin && !hasMax || len(values) == 0 {
+		return axis
+	}
+	if !hasMin {
+		low = slices.Min(values)
+	}
+	if !hasMax {
+		high = slices.Max(values)
+	}
+	if low < high || hasMin && hasMax {
 		axis.Min, axis.Max = low, high
 	}
 	return axis
@@ -176,9 +193,10 @@ func (a plainAxis) point(i int, value any) (x, y float64, ok bool) {
 	return x, y, hasX && hasY
 }
 
-func stillLines(spec chart.Spec, axis plainAxis, all []plainSeries) *chart.Picture {
+func stillLines(spec chart.Spec, axis, yAxis plainAxis, all []plainSeries) *chart.Picture {
 	spec.LineWidth = 3
 	var lines []chart.Series
+	var xs, ys []float64
 	for _, s := range all {
 		line := chart.Series{Name: s.Name, Steps: s.Step == "end"}
 		for i, item := range s.Data {
@@ -188,6 +206,7 @@ func stillLines(spec chart.Spec, axis plainAxis, all []plainSeries) *chart.Pictu
 			}
 			line.Add(x, y)
 		}
+		xs, ys = append(xs, line.X...), append(ys, line.Y...)
 		if line.Len() > 0 { // a series may have only marks
 			lines = append(lines, line)
 		}
@@ -195,6 +214,9 @@ func stillLines(spec chart.Spec, axis plainAxis, all []plainSeries) *chart.Pictu
 			s.annotate(&spec)
 		}
 	}
+	spans := spec.X.Spans
+	spec.X, spec.Y = axis.axis(xs), yAxis.axis(ys)
+	spec.X.Spans = spans
 	return chart.Lines(spec, lines...)
 }
 
@@ -225,16 +247,22 @@ func decoded[T any](items []json.RawMessage) (all []T) {
 	return all
 }
 
-func stillBars(spec chart.Spec, categories []any, all []plainSeries) *chart.Picture {
+func stillBars(spec chart.Spec, xAxis, yAxis plainAxis, all []plainSeries) *chart.Picture {
 	var bars []chart.Bar
+	categories, values := xAxis.Data, []float64{0}
 	for _, s := range all {
 		for i, item := range s.Data {
 			value, ok := item.Value.(float64)
+			if item.Value == "-" {
+				value, ok = math.NaN(), true
+			}
 			if !ok || i >= len(categories) {
 				return chart.Failed(errNoStill)
 			}
+			values = append(values, value)
 			bars = append(bars, chart.Bar{Name: fmt.Sprint(categories[i]), Group: s.Name, Value: value})
 		}
 	}
+	spec.X, spec.Y = xAxis.axis(nil), yAxis.axis(values)
 	return chart.Bars(spec, bars...)
 }

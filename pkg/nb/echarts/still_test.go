@@ -36,6 +36,10 @@ func TestAStillPictureShowsTheDataOrIsLeftOut(t *testing.T) {
 	area := charts.WithMarkAreaData([]opts.MarkAreaData{{Name: "a partition", XAxis: 1}, {XAxis: 2}})
 	stacked := line(1, 2)
 	stacked.SetSeriesOptions(charts.WithLineChartOpts(opts.LineChart{Stack: "all"}))
+	stepped, capped := line(1, 2), line(1, 30)
+	stepped.SetSeriesOptions(charts.WithLineChartOpts(opts.LineChart{Step: "start"}))
+	capped.SetGlobalOptions(charts.WithYAxisOpts(opts.YAxis{Max: 500}))
+	missing := charts.NewBar().SetXAxis([]string{"a", "b"}).AddSeries("sent", []opts.BarData{{Value: 5}, {Value: "-"}})
 	for name, c := range map[string]struct {
 		chart render.Renderer
 		want  string // in the picture's description, or "" for no picture
@@ -52,6 +56,9 @@ func TestAStillPictureShowsTheDataOrIsLeftOut(t *testing.T) {
 		"a marked area":      {line(1, 2).AddSeries("", nil, area), ">a partition<"},
 		"stacked":            {stacked, ""},
 		"bars on their side": {bar(77).XYReversal(), ""},
+		"steps at the start": {stepped, ""},
+		"only a maximum":     {capped, ">500<"},
+		"a missing bar":      {missing, ">no value<"},
 		"a pie":              {charts.NewPie(), ""},
 		"two charts":         {components.NewPage().AddCharts(bar(1), bar(2)), ""},
 	} {
