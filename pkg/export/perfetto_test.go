@@ -270,3 +270,13 @@ func TestPerfettoRefusesATimeBeforeTheBeginning(t *testing.T) {
 		t.Errorf("error %v", err)
 	}
 }
+
+func TestAStatusLastsUntilTheRunEnds(t *testing.T) {
+	trace := &sim.Trace{Names: []string{"a"}, Servers: 1, End: 5 * time.Second}
+	trace.Events = []sim.Event{{Kind: sim.EventStatus, Text: "prepared"}}
+	data := written(t, func(w *bytes.Buffer) error { return Perfetto(w, trace, sim.Selection{}) })
+	packets := parse(t, data)[tracePacket]
+	if end := time.Duration(parse(t, packets[len(packets)-1].([]byte)).number(packetTimestamp)); end != trace.End {
+		t.Errorf("the last slice ends at %v, want %v", end, trace.End)
+	}
+}
