@@ -9,6 +9,9 @@ import (
 
 const causality = "causal consistency"
 
+// longestCausal limits a history, whose causal pasts take a bit for each pair of operations.
+const longestCausal = 30_000
+
 // Causal checks that every read is consistent with its causal past. The history
 // consists of Read and Write operations, and no two may write the same value to the
 // same key. A pending write that was never read need not have happened, and is left
@@ -21,18 +24,24 @@ const causality = "causal consistency"
 // These are the bad patterns of causal consistency (CC) of Bouajjani, Enea,
 // Guerraoui & Hamza, POPL 2017, section 3, Table 2; a history without them is
 // causally consistent. The initial value is that of every key.
+//
+// Time and memory grow with the square of the history's length. The verdict on more than
+// 30,000 operations is Unknown.
 func Causal(initial any, history []sim.Operation) Verdict {
 	if v, bad := malformed(causality, history, true); bad {
 		return v
+	}
+	if len(history) > longestCausal {
+		return unknown(causality, "The history has %d operations, but at most %d can be checked: use shorter runs.", len(history), longestCausal)
 	}
 	c, problem := newCausal(initial, history)
 	if problem != nil {
 		return *problem
 	}
-	c.close()
+	c.past = pasts(len(c.ops), c.causes)
 	undecided := false
 	for i, o := range c.ops {
-		if c.before[i][i] {
+		if c.past[i].has(i) {
 			return violated(causality, o.index, "%s depends on itself.", capital(Say(o.Operation)))
 		}
 		reason := c.stale(i)
@@ -51,11 +60,14 @@ func Causal(initial any, history []sim.Operation) Verdict {
 type causal struct {
 	ops    []operation
 	source []int // of a read: the index of its write; -1: the initial value
-	before [][]bool
+	past   []bitSet
+
+	completed map[sim.ID][]int // each client's operations that are not pending, in order
+	writes    map[string][]int // to each key, in order
 }
 
 func newCausal(initial any, history []sim.Operation) (*causal, *Verdict) {
-	c := &causal{}
+	c := &causal{completed: map[sim.ID][]int{}, writes: map[string][]int{}}
 	read, all := map[any]bool{}, writes{}
 	for _, o := range history {
 		if r, ok := o.Input.(Read); ok && !o.Pending {
@@ -84,6 +96,12 @@ func newCausal(initial any, history []sim.Operation) (*causal, *Verdict) {
 	place := map[int]int{} // from the history to c.ops
 	for i, o := range c.ops {
 		place[o.index] = i
+		if !o.Pending { // a pending one may take effect after what its client does next
+			c.completed[o.Client] = append(c.completed[o.Client], i)
+		}
+		if w, ok := o.Input.(Write); ok {
+			c.writes[w.Key] = append(c.writes[w.Key], i)
+		}
 	}
 	for i, o := range c.ops {
 		c.source = append(c.source, -1)
@@ -101,35 +119,26 @@ func newCausal(initial any, history []sim.Operation) (*causal, *Verdict) {
 	return c, nil
 }
 
-// close makes before the transitive closure of what knows what.
-func (c *causal) close() {
-	n := len(c.ops)
-	c.before = make([][]bool, n)
-	for i := range c.before {
-		c.before[i] = make([]bool, n)
-	}
-	for i := range c.ops {
-		for p, earlier := range c.ops[:i] { // a pending one may take effect after what its client does next
-			c.before[p][i] = !earlier.Pending && follows(&c.ops[i], &earlier)
-		}
-		if c.source[i] >= 0 {
-			c.before[c.source[i]][i] = true
+// causes visits the direct causes of operation i that are not in known. The latest come
+// first, because their pasts hold most of the others.
+func (c *causal) causes(i int, known bitSet, visit func(cause int)) {
+	own := c.completed[c.ops[i].Client]
+	earlier, _ := slices.BinarySearch(own, i)
+	for _, p := range slices.Backward(own[:earlier]) {
+		if !known.has(p) && follows(&c.ops[i], &c.ops[p]) {
+			visit(p)
 		}
 	}
-	for k := range n {
-		for i := range n {
-			if c.before[i][k] {
-				for j := range n {
-					c.before[i][j] = c.before[i][j] || c.before[k][j]
-				}
-			}
-		}
+	if from := c.source[i]; from >= 0 && !known.has(from) {
+		visit(from)
 	}
 }
 
 // rewritten reports whether a write has the value of a read that seems to return the initial one.
 func (c *causal) rewritten(read operation) bool {
-	return slices.ContainsFunc(c.ops, func(o operation) bool { return same(o.Input, Write{read.Input.(Read).Key, read.Output}) })
+	return slices.ContainsFunc(c.writes[read.Input.(Read).Key], func(k int) bool {
+		return same(c.ops[k].Input.(Write).Value, read.Output)
+	})
 }
 
 // stale says why the read i should have returned a later write.
@@ -138,16 +147,22 @@ func (c *causal) stale(i int) string {
 	if !ok {
 		return ""
 	}
-	for k, w := range c.ops {
-		input, ok := w.Input.(Write)
-		if !ok || input.Key != read.Key || k == c.source[i] || !c.before[k][i] {
-			continue
-		}
-		if from := c.source[i]; from < 0 || c.before[from][k] {
-			return fmt.Sprintf("%s, is stale: it causally follows a later write, %s.", capital(Say(c.ops[i].Operation)), Say(w.Operation))
+	from := c.source[i]
+	for _, k := range c.writes[read.Key] {
+		if k != from && c.past[i].has(k) && (from < 0 || c.precedes(from, k)) {
+			return fmt.Sprintf("%s, is stale: it causally follows a later write, %s.", capital(Say(c.ops[i].Operation)), Say(c.ops[k].Operation))
 		}
 	}
 	return ""
+}
+
+// precedes reports whether a is in the causal past of b. The past of a usually decides
+// that, and is still in the processor's cache when a stays the same.
+func (c *causal) precedes(a, b int) bool {
+	if c.past[a].has(b) {
+		return c.past[a].has(a) && c.past[b].has(a) // only in a cycle
+	}
+	return c.past[b].has(a)
 }
 
 func capital(s string) string { return string(slices.Concat([]byte{s[0] - 'a' + 'A'}, []byte(s[1:]))) }
