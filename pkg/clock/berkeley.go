@@ -44,8 +44,16 @@ type Poll struct {
 	Outliers []sim.ID
 }
 
-// Start begins the first round.
-func (m *Master) Start(env sim.Env) { m.Timer(env, "round") }
+// Start begins the first round. It stops the run unless Every, Wait and Gamma are set.
+func (m *Master) Start(env sim.Env) {
+	switch {
+	case m.Wait <= 0 || m.Every < m.Wait:
+		panic(fmt.Sprintf("clock: Master.Wait is %v and Every is %v: make Wait longer than a round trip, and Every longer than Wait", m.Wait, m.Every))
+	case m.Gamma <= 0:
+		panic(fmt.Sprintf("clock: Master.Gamma is %v, so only one clock would count: give the largest difference between correct clocks", m.Gamma))
+	}
+	m.Timer(env, "round")
+}
 
 // Timer asks everybody, or ends a round.
 func (m *Master) Timer(env sim.Env, name string) {

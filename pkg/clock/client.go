@@ -1,6 +1,7 @@
 package clock
 
 import (
+	"slices"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -22,8 +23,9 @@ type Client struct {
 	// Gap is the pause between the exchanges of a round, and Every that
 	// between rounds. Zero: none.
 	Gap, Every time.Duration
-	// Timeout is how long it waits for an answer before it goes on. Zero: for
-	// ever, which is good where nothing is lost.
+	// Timeout is how long it waits for an answer before it gives that exchange up.
+	// With zero, it never gives up. It asks again after a second, or later on a slow
+	// network, and then at growing intervals, and takes the first answer that comes.
 	Timeout time.Duration
 	// Slew is the most by which it makes its clock faster or slower to correct
 	// it. Zero: it steps the clock, even backwards.
@@ -33,8 +35,8 @@ type Client struct {
 
 	round, made int
 	filter      Filter
-	asked       time.Duration
-	waiting     bool
+	asked       []time.Duration // T1 of each question of the exchange that waits for an answer
+	slowest     time.Duration   // the longest round trip so far
 }
 
 // Estimate is what a Client makes of a round: the exchange that it believes,
@@ -52,38 +54,51 @@ func (c *Client) Start(env sim.Env) {
 	c.ask(env)
 }
 
+// ask begins an exchange.
 func (c *Client) ask(env sim.Env) {
-	c.asked, c.waiting = env.Now(), true
 	c.made++
-	env.Send(c.Server, Ask{c.asked})
-	if c.Timeout > 0 {
-		env.SetTimer("timeout", c.Timeout)
-	}
+	c.send(env)
 }
 
-// Receive takes the answer to the question that waits for one.
-func (c *Client) Receive(env sim.Env, from sim.ID, message any) {
-	tell, ok := message.(Tell)
-	if !ok || from != c.Server || !c.waiting || tell.T1 != c.asked {
+func (c *Client) send(env sim.Env) {
+	c.asked = append(c.asked, env.Now())
+	env.Send(c.Server, Ask{env.Now()})
+	if c.Timeout > 0 {
+		env.SetTimer("timeout", c.Timeout)
 		return
 	}
+	const longestBackoff = 6 // 64 s, which is NTP's usual shortest polling interval
+	backoff := time.Second << min(len(c.asked)-1, longestBackoff)
+	env.SetTimer("timeout", max(backoff, 4*c.slowest))
+}
+
+// Receive takes the answer to a question that waits for one.
+func (c *Client) Receive(env sim.Env, from sim.ID, message any) {
+	tell, ok := message.(Tell)
+	if !ok || from != c.Server || !slices.Contains(c.asked, tell.T1) {
+		return
+	}
+	c.slowest = max(c.slowest, env.Now()-tell.T1)
 	c.filter.Add(Exchange{tell.T1, tell.T2, tell.T3, env.Now()}, env.Elapsed())
 	env.CancelTimer("timeout")
 	c.proceed(env)
 }
 
-// Timer asks again after a pause, or gives a question up.
+// Timer begins an exchange after a pause, gives one up, or repeats its question.
 func (c *Client) Timer(env sim.Env, name string) {
-	if name == "timeout" {
+	switch {
+	case name != "timeout":
+		c.ask(env)
+	case c.Timeout > 0:
 		c.proceed(env)
-		return
+	default:
+		c.send(env)
 	}
-	c.ask(env)
 }
 
 // proceed goes on to the next exchange, or the next round.
 func (c *Client) proceed(env sim.Env) {
-	c.waiting = false
+	c.asked = nil
 	pause := c.Gap
 	if c.made >= c.Samples {
 		c.conclude(env)

@@ -2,6 +2,7 @@ package clock
 
 import (
 	"math"
+	"strings"
 	"testing"
 	"time"
 
@@ -244,4 +245,44 @@ func TestSlewing(t *testing.T) {
 	if SlewFor(time.Hour, 0) != 0 || SlewFor(1, 3) != 333333334 {
 		t.Errorf("%v, %v", SlewFor(time.Hour, 0), SlewFor(1, 3))
 	}
+}
+
+func TestADefaultClientSurvivesLoss(t *testing.T) {
+	for seed := range uint64(10) {
+		w := world(t, sim.Config{Nodes: 2, Seed: seed,
+			Link:   sim.Link{Latency: sim.Constant(ms), Loss: 0.05},
+			Clocks: []sim.ClockRule{{Node: 1, Clock: sim.Drift(50 * sim.PPM)}},
+			Faults: []sim.Fault{sim.Crash(10*time.Minute, 0), sim.Restart(15*time.Minute, 0)},
+		}, serverAnd(&Client{Every: 10 * time.Second}))
+		run(t, w, time.Hour)
+		if rounds, wrong := len(w.Outputs()), w.ClockOf(1)-w.Now(); rounds < 315 || wrong.Abs() > ms {
+			t.Errorf("seed %d: %d rounds, and the clock is %v wrong", seed, rounds, wrong)
+		}
+	}
+}
+
+func TestADefaultClientWaitsForASlowNetwork(t *testing.T) {
+	w := world(t, sim.Config{Nodes: 2, Link: sim.Link{Latency: sim.Constant(time.Minute)},
+		Clocks: []sim.ClockRule{{Node: 1, Clock: sim.Clock{Offset: time.Second}}},
+	}, serverAnd(&Client{Rounds: 100}))
+	run(t, w, 24*time.Hour)
+	if rounds, wrong := len(w.Outputs()), w.ClockOf(1)-w.Now(); rounds != 100 || wrong != 0 || w.Stats().Sent > 220 {
+		t.Errorf("%d rounds took %d messages, and the clock is %v wrong", rounds, w.Stats().Sent, wrong)
+	}
+}
+
+func TestAMasterNeedsItsSettings(t *testing.T) {
+	for advice, m := range map[string]*Master{
+		"Master.Wait is 0s":  {Every: time.Second, Gamma: ms},
+		"Master.Gamma is 0s": {Every: time.Second, Wait: ms},
+	} {
+		stop := world(t, sim.Config{Nodes: 2}, serverAnd(m)).Run(time.Minute)
+		if stop.Err == nil || !strings.Contains(stop.Err.Error(), advice) {
+			t.Errorf("got %v, want %q", stop.Err, advice)
+		}
+	}
+}
+
+func serverAnd(other sim.Node) func(sim.ID) sim.Node {
+	return func(id sim.ID) sim.Node { return []sim.Node{Server{}, other}[id] }
 }
