@@ -3,6 +3,7 @@ package chart
 import (
 	"fmt"
 	"image/color"
+	"iter"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
@@ -33,7 +34,7 @@ func (s *scene) stampEvents() {
 	if s.view.Stamps == NoStamps {
 		return
 	}
-	stamps, err := s.trace.Stamps()
+	stamps, err := s.logicalTimes()
 	if err != nil {
 		return // check has found none
 	}
@@ -54,6 +55,17 @@ func (s *scene) stampEvents() {
 		last[e.Node] = len(s.stamps)
 		s.stamps = append(s.stamps, stamped{e.Node, e.At, draw.Point{X: s.x(e.At), Y: s.y(e.Node)}, text})
 	}
+}
+
+// logicalTimes returns the events' stamps. It computes their vectors only if they are shown.
+func (s *scene) logicalTimes() (iter.Seq2[int, sim.Stamp], error) {
+	if s.view.Stamps == VectorStamps {
+		return s.trace.Stamps()
+	}
+	times, err := s.trace.LamportStamps()
+	return func(yield func(int, sim.Stamp) bool) {
+		times(func(i int, lamport uint64) bool { return yield(i, sim.Stamp{Lamport: lamport}) })
+	}, err
 }
 
 // stampText is a number, or the vector's entries of the processes shown, in

@@ -45,12 +45,26 @@ var errSelected = errors.New("stamps need every event: take them before you sele
 
 // Stamps returns an iterator over the index and the logical time of each event. It
 // computes the stamps lazily, with time and memory proportional to the number of events
-// times the number of processes. Do not modify the vectors.
+// times the number of processes; [Trace.LamportStamps] needs far less. Do not modify the vectors.
 //
 // A duplication, corruption or drop has the stamp of the message's send event, and a
 // network fault has an empty Vector. If the beginning of the trace was not kept, the
 // stamps order the remaining events. A trace returned by Select has no stamps.
-func (t *Trace) Stamps() (iter.Seq2[int, Stamp], error) {
+func (t *Trace) Stamps() (iter.Seq2[int, Stamp], error) { return t.stamps(true) }
+
+// LamportStamps is like [Trace.Stamps], but yields only the Lamport timestamps. Its time and
+// memory are proportional to the number of events, however many processes there are.
+func (t *Trace) LamportStamps() (iter.Seq2[int, uint64], error) {
+	stamps, err := t.stamps(false)
+	if err != nil {
+		return nil, err
+	}
+	return func(yield func(int, uint64) bool) {
+		stamps(func(i int, s Stamp) bool { return yield(i, s.Lamport) })
+	}, nil
+}
+
+func (t *Trace) stamps(vectors bool) (iter.Seq2[int, Stamp], error) {
 	if t.Selected {
 		return nil, errSelected
 	}
@@ -63,7 +77,7 @@ func (t *Trace) Stamps() (iter.Seq2[int, Stamp], error) {
 		stamps := make([]Stamp, len(t.Events))
 		for i, causes := range t.Causes() {
 			if e := t.Events[i]; !e.OfNetwork() {
-				stamps[i] = t.stamp(e.Node, causes, stamps)
+				stamps[i] = t.stamp(e.Node, causes, stamps, vectors)
 			} else if len(causes) > 0 {
 				stamps[i] = stamps[causes[0]]
 			}
@@ -75,12 +89,17 @@ func (t *Trace) Stamps() (iter.Seq2[int, Stamp], error) {
 }
 
 // stamp is that of a process's event with these causes.
-func (t *Trace) stamp(node ID, causes []int, stamps []Stamp) Stamp {
-	s := Stamp{Vector: make([]uint64, len(t.Names)+1)}
+func (t *Trace) stamp(node ID, causes []int, stamps []Stamp, vectors bool) (s Stamp) {
+	if vectors {
+		s.Vector = make([]uint64, len(t.Names)+1)
+	}
 	for _, cause := range causes {
 		s.learn(stamps[cause])
 	}
 	s.Lamport++
+	if !vectors {
+		return s
+	}
 	if node == Outside {
 		node = ID(len(t.Names))
 	}

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -109,5 +110,51 @@ func TestStampsNeedEveryEventAndKnownProcesses(t *testing.T) {
 	stamps, _ := w.Trace().Stamps()
 	for range stamps {
 		break // and nothing panics
+	}
+}
+
+func TestLamportStampsAreThoseOfStamps(t *testing.T) {
+	for seed := range uint64(30) {
+		c := richConfig(seed)
+		c.Record = []Recording{Everything, 150}[seed%2]
+		w := newWorld(t, c, richNode)
+		w.Run(250 * ms)
+		trace := w.Trace()
+		times, err := trace.LamportStamps()
+		if err != nil {
+			t.Fatal(err)
+		}
+		want, count := stampsOf(t, trace), 0
+		for i, lamport := range times {
+			if count++; lamport != want[i].Lamport {
+				t.Fatalf("seed %d: event %d has the time %d, want %d", seed, i, lamport, want[i].Lamport)
+			}
+		}
+		if count != len(want) {
+			t.Fatalf("seed %d: %d times for %d events", seed, count, len(want))
+		}
+	}
+}
+
+func TestLamportStampsTakeLittleMemoryForManyProcesses(t *testing.T) {
+	w := newWorld(t, Config{Nodes: 10_000, Record: Everything}, func(id ID) Node {
+		return &script{start: func(env Env) { env.Send((id+1)%10_000, number{1}) }}
+	})
+	w.Run(time.Second)
+	trace := w.Trace()
+	var before, after runtime.MemStats
+	runtime.ReadMemStats(&before)
+	times, err := trace.LamportStamps()
+	if err != nil {
+		t.Fatal(err)
+	}
+	latest := uint64(0)
+	for _, lamport := range times {
+		latest = max(latest, lamport)
+	}
+	runtime.ReadMemStats(&after)
+	each := (after.TotalAlloc - before.TotalAlloc) / uint64(len(trace.Events))
+	if latest != 3 || each > 300 {
+		t.Errorf("the latest time is %d, want 3; the stamps took %d bytes for each event, want at most 300", latest, each)
 	}
 }
