@@ -62,7 +62,7 @@ func (s *Stage) Cut(ids ...sim.ID) { s.Apply(Cut(s.Schedule().Nodes, ids...)) }
 // Heal ends all cuts.
 func (s *Stage) Heal() { s.Apply(sim.Heal(0)) }
 
-// Apply makes faults happen now.
+// Apply makes faults happen now, or at their time if that is in the future.
 func (s *Stage) Apply(faults ...sim.Fault) {
 	for _, f := range faults {
 		must(s.World.Apply(f))

@@ -32,7 +32,7 @@ func newAgenda[T any](list []T, when func(T) When) agenda[T] {
 	return a
 }
 
-// soon adds an item of the present step, after those that it has.
+// soon adds an item that has a step, after the others of that step.
 func soon[T any](a *agenda[T], item T) {
 	i := 0
 	for i < len(a.stepped) && a.when(a.stepped[i]).Step <= a.when(item).Step {

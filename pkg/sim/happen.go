@@ -1,13 +1,36 @@
 package sim
 
-// Apply applies a fault now, ignoring its scheduled time. The fault is recorded, so that
-// Schedule replays it.
+import (
+	"slices"
+	"sort"
+)
+
+// Apply adds a fault to the run. If its time or its Step is in the future, it happens then,
+// like one in Config.Faults. Any other fault, such as one with the time 0, happens now. The
+// fault is recorded, so that Schedule replays it.
 func (w *World) Apply(f Fault) error {
-	if err := first(w.idle("Apply"), w.config.validateFault(f), w.config.Timing.allows(f, w.Now())); err != nil {
+	if err := first(w.idle("Apply"), w.config.validateFault(f), w.config.Timing.allows(f, max(f.At, w.Now()))); err != nil {
 		return err
 	}
-	w.happen(f)
+	switch {
+	case f.Step > w.steps+1:
+		soon(&w.faults, f)
+		w.replan()
+	case f.At > w.Now():
+		w.planFault(f)
+	default:
+		w.happen(f)
+	}
 	return nil
+}
+
+// planFault plans a fault for its time, after those that are already planned for that time.
+func (w *World) planFault(f Fault) {
+	f.Step = 0
+	timed := w.faults.timed
+	place := sort.Search(len(timed), func(i int) bool { return timed[i].At > f.At })
+	w.faults.timed = slices.Insert(timed, place, f)
+	w.replan()
 }
 
 // Request delivers a message from Outside now. It becomes the next event, but faults that

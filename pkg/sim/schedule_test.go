@@ -86,7 +86,9 @@ func TestImperativeFaultsReplayAtTies(t *testing.T) {
 			if rapid.IntRange(0, 3).Draw(t, "request") == 0 {
 				err = w.Request(0, ask{1})
 			} else {
-				err = w.Apply(anyFault(t, id.Draw(t, "node")))
+				f := anyFault(t, id.Draw(t, "node"))
+				f.At = time.Duration(rapid.IntRange(0, 60).Draw(t, "at")) * ms
+				err = w.Apply(f)
 			}
 			if err != nil {
 				t.Fatal(err)
@@ -97,6 +99,38 @@ func TestImperativeFaultsReplayAtTies(t *testing.T) {
 			t.Fatal(w.failure)
 		}
 		wantReplay(t, w, newNode)
+	})
+}
+
+func TestFutureFaultsHappenAsIfTheyWereInTheConfig(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		c := richConfig(rapid.Uint64().Draw(t, "seed"))
+		applied, err := New(c, richNode)
+		if err != nil {
+			t.Fatal(err)
+		}
+		applied.Run(10 * ms)
+		for range rapid.IntRange(1, 6).Draw(t, "faults") {
+			f := anyFault(t, ID(rapid.IntRange(0, 3).Draw(t, "node")))
+			f.At = time.Duration(rapid.IntRange(11, 40).Draw(t, "at")) * ms
+			if rapid.Bool().Draw(t, "by step") {
+				f.Step = applied.Steps() + rapid.Uint64Range(2, 20).Draw(t, "step")
+			}
+			if err := applied.Apply(f); err != nil {
+				t.Fatal(err)
+			}
+			c.Faults = append(c.Faults, f)
+		}
+		applied.Run(50 * ms)
+		configured, err := New(c, richNode)
+		if err != nil {
+			t.Fatal(err)
+		}
+		configured.Run(10 * ms)
+		configured.Run(50 * ms)
+		if applied.Checksum() != configured.Checksum() {
+			t.Fatalf("with Apply: %v\nwith the Config: %v", applied.Stats(), configured.Stats())
+		}
 	})
 }
 

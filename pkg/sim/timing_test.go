@@ -88,6 +88,9 @@ func TestOmissionsAndCrashesOutlastGST(t *testing.T) {
 
 func TestACutAfterGSTIsRefusedWhileItRuns(t *testing.T) {
 	w := newWorld(t, Config{Nodes: 2, Timing: Timing{Model: PartiallySynchronous, Bound: ms, GST: 5 * ms}}, cast())
+	if err := w.Apply(Partition(time.Hour, Group{0}, Group{1})); err == nil || !strings.Contains(err.Error(), "links cannot be cut at 1h") {
+		t.Errorf("a cut that is planned for after GST: %v", err)
+	}
 	if err := w.Apply(Partition(0, Group{0}, Group{1})); err != nil {
 		t.Error(err)
 	}

@@ -2,7 +2,6 @@ package sim
 
 import (
 	"slices"
-	"sort"
 )
 
 // Watch calls see for each trace event as it happens, regardless of Config.Record. Notes
@@ -33,8 +32,6 @@ func (w *World) show(e Event) {
 			w.fail("a fault from Watch: %w", err)
 			return
 		}
-		timed := w.faults.timed
-		w.faults.timed = slices.Insert(timed, sort.Search(len(timed), func(i int) bool { return timed[i].At > f.At }), f)
-		w.replan()
+		w.planFault(f)
 	}
 }

@@ -65,7 +65,7 @@ func TestAnUnsavedLockForksTheChain(t *testing.T) {
 		w.Apply(sim.Partition(now, sim.Group{first}, rest))
 		for _, id := range rest[:2] {
 			w.Apply(sim.Crash(now, id))
-			w.Apply(sim.Restart(now+time.Millisecond, id))
+			w.Apply(sim.Restart(now, id))
 		}
 		w.Run(2 * time.Second)
 		a, b := w.Node(first).(*field.Validator).Chain, w.Node(outsider).(*field.Validator).Chain
