@@ -12,9 +12,11 @@ type Quality struct {
 	// Mistakes is how many suspicions began.
 	Mistakes int
 	// Recurrence is the mean time from one mistake's beginning to the next
-	// one's; 0 with fewer than two mistakes.
+	// one's. With fewer than two mistakes it is sim.Never, or 0 if the opinion
+	// is still wrong at the end.
 	Recurrence time.Duration
-	// Duration is the mean length of those mistakes that ended; 0 of none.
+	// Duration is the mean length of those mistakes that ended. If none has, it
+	// is 0, or sim.Never if the opinion is still wrong at the end.
 	Duration time.Duration
 	// Accuracy is the share of the time in which the opinion was right.
 	Accuracy float64
@@ -57,9 +59,13 @@ func QualityOf(outs []sim.Out, by, of sim.ID, trusted bool, from, to time.Durati
 	}
 	if q.Mistakes > 1 {
 		q.Recurrence = (last - first) / time.Duration(q.Mistakes-1)
+	} else if trusted {
+		q.Recurrence = sim.Never
 	}
 	if over > 0 {
 		q.Duration = ended / time.Duration(over)
+	} else if !trusted {
+		q.Duration = sim.Never
 	}
 	q.Accuracy = 1 - wrong.Seconds()/(to-from).Seconds()
 	return q

@@ -35,8 +35,10 @@ func TestQualityByHand(t *testing.T) {
 		{10, 60, Quality{3, 15 * time.Second, 7 * time.Second / 3, 1 - 7./50}},
 		{21, 60, Quality{2, 20 * time.Second, 5 * time.Second / 2, 1 - 6./39}},
 		{10, 32, Quality{2, 10 * time.Second, 2 * time.Second, 1 - 4./22}},
-		{0, 5, Quality{0, 0, 0, 0}},
-		{12, 18, Quality{0, 0, 0, 1}},
+		{0, 5, Quality{0, 0, sim.Never, 0}},
+		{12, 18, Quality{0, sim.Never, 0, 1}},
+		{12, 21, Quality{1, 0, sim.Never, 1 - 1./9}},
+		{12, 24, Quality{1, sim.Never, 2 * time.Second, 1 - 2./12}},
 	}
 	for _, test := range tests {
 		got := QualityOf(outs, 1, 0, false, test.from*time.Second, test.to*time.Second)

@@ -155,3 +155,40 @@ func TestSpecIsComplete(t *testing.T) {
 		t.Errorf("%q: %v", picture.Title(), picture.Err())
 	}
 }
+
+func TestSummariesAgreeWithTheValues(t *testing.T) {
+	for seed := range uint64(200) {
+		r := sim.NewRand(seed)
+		n := 1 + r.IntN(200)
+		measured := r.IntN(n + 1) // the values are 1 to measured, and the other runs have none
+		var values []float64
+		for _, i := range r.Perm(n) {
+			if i < measured {
+				values = append(values, float64(i+1))
+			} else {
+				values = append(values, math.NaN())
+			}
+		}
+		for percent := range 101 {
+			rank := max((percent*n+99)/100, 1)
+			got := Quantile(values, float64(percent)/100)
+			if rank <= measured && got != float64(rank) || rank > measured && !math.IsNaN(got) {
+				t.Fatalf("percentile %d of %d values in %d runs is %v", percent, measured, n, got)
+			}
+		}
+		if got := Portion(values, math.NaN()); got != float64(n-measured)/float64(n) {
+			t.Fatalf("%d of %d runs have no value, but their share is %v", n-measured, n, got)
+		}
+		if got := Mean(values); measured == n && got != float64(n+1)/2 || measured < n && !math.IsNaN(got) {
+			t.Fatalf("the mean of %d values in %d runs is %v", measured, n, got)
+		}
+	}
+}
+
+func TestAQuantileIsAShare(t *testing.T) {
+	for _, p := range []float64{99, -0.1, math.NaN()} {
+		if told := ending(func() { Quantile([]float64{1, 2, 3}, p) }); !strings.Contains(told, "give a share from 0 to 1") {
+			t.Errorf("quantile %v: told %q", p, told)
+		}
+	}
+}

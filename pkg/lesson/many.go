@@ -1,6 +1,7 @@
 package lesson
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -31,20 +32,26 @@ func Mean(values []float64) float64 {
 	return mean
 }
 
-// Quantile is the least of the values that is not below the share p of them,
-// p in 0 … 1; NaN of nothing.
+// Quantile returns the p-quantile by the nearest-rank method: 0.5 gives the median, and 1 the
+// maximum. A NaN stands for a run without a result, and counts as larger than any value. The
+// result is NaN if the quantile lies among those, or if there are no values. Quantile panics
+// unless p is from 0 to 1.
 func Quantile(values []float64, p float64) float64 {
-	if len(values) == 0 {
+	measured := slices.DeleteFunc(slices.Clone(values), math.IsNaN)
+	rank := stats.Rank(p, len(values))
+	if rank > len(measured) {
 		return math.NaN()
 	}
-	return stats.Quantile(slices.Sorted(slices.Values(values)), p)
+	slices.Sort(measured)
+	return measured[rank-1]
 }
 
-// Portion is the share of the values that equal x; NaN of nothing.
+// Portion returns the share of the values that equal x, which may be NaN. It returns NaN if
+// there are no values.
 func Portion(values []float64, x float64) float64 {
 	count := 0
 	for _, v := range values {
-		if v == x {
+		if cmp.Compare(v, x) == 0 {
 			count++
 		}
 	}

@@ -1,8 +1,12 @@
 package sim
 
 import (
+	"fmt"
+	"math"
 	"slices"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/library/stats"
 )
 
 // Operation is one operation of a client, reconstructed from a run's outputs.
@@ -90,6 +94,10 @@ func (r *ranking) next(out Out, returns bool) int32 {
 	return r.rank
 }
 
+// Never is the time until something that did not happen, such as the answer to a pending
+// operation. It is the largest Duration, so test for it before you draw or add a result.
+const Never time.Duration = math.MaxInt64
+
 // Load summarises the clients' operations in a window of time.
 type Load struct {
 	Window     time.Duration
@@ -97,15 +105,18 @@ type Load struct {
 	Returned   int             // how many of the Offered operations were eventually answered
 	Pending    int             // how many of the Offered operations were never answered
 	Throughput float64         // operations that returned in the window, per second
-	Mean       time.Duration   // the mean latency of the Returned operations
+	Mean       time.Duration   // the mean latency of the Returned operations, or Never if there are none
 	Latencies  []time.Duration // the latencies of the Returned operations, sorted
 }
 
 // Measure returns the load in a window of true time, which includes its start and excludes
-// its end. Leave out the beginning of a run, when queues are still empty. Pending
-// operations have no latency, so the latencies look too good if there are many.
+// its end. Leave out the beginning of a run, when queues are still empty. Measure
+// panics if the window ends before it starts.
 func Measure(operations []Operation, from, to time.Duration) Load {
-	l := Load{Window: to - from}
+	if to < from {
+		panic(fmt.Sprintf("sim.Measure: the window from %v to %v ends before it starts: give its end, not its length", from, to))
+	}
+	l := Load{Window: to - from, Mean: Never}
 	inside := func(t time.Duration) bool { return from <= t && t < to }
 	done, sum := 0, 0.0
 	for _, o := range operations {
@@ -134,17 +145,16 @@ func Measure(operations []Operation, from, to time.Duration) Load {
 	return l
 }
 
-// Quantile returns the p-quantile of the latencies, by the nearest-rank method: 0.5 gives
-// the median, and 1 the maximum. It returns 0 if no operation was answered.
+// Quantile returns the p-quantile of the latencies of all Offered operations, by the
+// nearest-rank method: 0.5 gives the median, and 1 the maximum. A pending operation counts as
+// slower than any other. The result is [Never] if the quantile lies among those, or if no
+// operation was offered. Quantile panics unless p is from 0 to 1.
 func (l Load) Quantile(p float64) time.Duration {
-	if len(l.Latencies) == 0 {
-		return 0
+	rank := stats.Rank(p, len(l.Latencies)+l.Pending)
+	if rank > len(l.Latencies) {
+		return Never
 	}
-	rank := int(float64(p * float64(len(l.Latencies))))
-	if float64(rank) == float64(p*float64(len(l.Latencies))) {
-		rank--
-	}
-	return l.Latencies[min(max(rank, 0), len(l.Latencies)-1)]
+	return l.Latencies[rank-1]
 }
 
 // Outstanding returns how many operations had begun but not completed at the given time.

@@ -1,8 +1,10 @@
 package sim
 
 import (
+	"fmt"
 	"math"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 )
@@ -53,13 +55,75 @@ func TestMeasureCountsItsWindow(t *testing.T) {
 	if l.Mean != 51*ms {
 		t.Errorf("mean %v", l.Mean)
 	}
-	for p, want := range map[float64]time.Duration{0: 2, 0.1: 10, 0.5: 50, 0.99: 100, 1: 100} {
+	for p, want := range map[float64]time.Duration{0: 2, 0.1: 12, 0.5: 56, 0.55: 62, 0.9: 100} {
 		if got := l.Quantile(p); got != want*ms {
 			t.Errorf("quantile %v is %v, want %v", p, got, want*ms)
 		}
 	}
-	if empty := Measure(nil, 0, 0); empty.Quantile(0.5) != 0 || empty.Throughput != 0 {
+	if empty := Measure(nil, 0, 0); empty.Quantile(0.5) != Never || empty.Mean != Never || empty.Throughput != 0 {
 		t.Errorf("%+v", empty)
+	}
+}
+
+func TestLoadAgreesWithTheOperations(t *testing.T) {
+	for seed := range uint64(300) {
+		r := NewRand(seed)
+		failing := float64(r.IntN(5)) / 4
+		from, to := r.Duration(Uniform(0, 500*ms)), r.Duration(Uniform(600*ms, time.Second))
+		var ops []Operation
+		var latencies []time.Duration // of those in the window
+		var sum, answered time.Duration
+		returns := 0
+		for range r.IntN(300) {
+			o := Operation{Invoked: r.Duration(Uniform(0, time.Second)), Pending: r.Bool(failing)}
+			latency := Never
+			if !o.Pending {
+				latency = r.Duration(Exponential(50 * ms))
+				o.Returned = o.Invoked + latency
+			}
+			ops = append(ops, o)
+			if !o.Pending && from <= o.Returned && o.Returned < to {
+				returns++
+			}
+			if o.Invoked < from || o.Invoked >= to {
+				continue
+			}
+			latencies = append(latencies, latency)
+			if !o.Pending {
+				sum += latency
+				answered++
+			}
+		}
+		slices.Sort(latencies)
+		l, mean := Measure(ops, from, to), Never
+		if answered > 0 {
+			mean = sum / answered
+		}
+		if l.Offered != len(latencies) || l.Returned != int(answered) || l.Mean != mean || l.Throughput != float64(returns)/(to-from).Seconds() {
+			t.Fatalf("seed %d: %+v, want %d offered, %d answered, %d returns and a mean of %v", seed, l, len(latencies), answered, returns, mean)
+		}
+		for percent := 0; percent <= 100 && len(latencies) > 0; percent++ {
+			want := latencies[max((percent*len(latencies)+99)/100, 1)-1]
+			if got := l.Quantile(float64(percent) / 100); got != want {
+				t.Fatalf("seed %d: percentile %d is %v, want %v", seed, percent, got, want)
+			}
+		}
+	}
+}
+
+func TestLoadRefusesSenselessArguments(t *testing.T) {
+	for advice, call := range map[string]func(){
+		"quantile 50: give a share from 0 to 1": func() { Load{}.Quantile(50) },
+		"give its end, not its length":          func() { Measure(nil, 10*time.Second, time.Second) },
+	} {
+		func() {
+			defer func() {
+				if told := fmt.Sprint(recover()); !strings.Contains(told, advice) {
+					t.Errorf("told %q, want %q", told, advice)
+				}
+			}()
+			call()
+		}()
 	}
 }
 

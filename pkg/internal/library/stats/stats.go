@@ -4,6 +4,7 @@ package stats
 
 import (
 	"encoding/json"
+	"fmt"
 	"math"
 )
 
@@ -32,10 +33,23 @@ func MeanVariance(values []float64) (mean, variance float64) {
 	return mean, variance / float64(len(values)-1)
 }
 
-// Quantile is the least of the sorted values that is not below the share p of
-// them, p in 0 … 1.
+// Rank returns the place of the p-quantile among n sorted values, counted from 1, by the
+// nearest-rank method. It panics unless p is from 0 to 1.
+func Rank(p float64, n int) int {
+	if !(p >= 0 && p <= 1) {
+		panic(fmt.Sprintf("there is no quantile %v: give a share from 0 to 1, such as 0.99 for the 99th percentile", p))
+	}
+	const slack = 1 - 1e-14 // 0.55 × 100 is slightly more than 55
+	return max(1, int(math.Ceil(p*float64(n)*slack)))
+}
+
+// Quantile returns the value at the [Rank] of p, or NaN if there are no values.
 func Quantile(sorted []float64, p float64) float64 {
-	return sorted[max(0, int(math.Ceil(p*float64(len(sorted))))-1)]
+	rank := Rank(p, len(sorted))
+	if rank > len(sorted) {
+		return math.NaN()
+	}
+	return sorted[rank-1]
 }
 
 // Number is a number in JSON, and null where it is none or has no end.
