@@ -90,7 +90,12 @@ type answered struct {
 }
 
 // Start begins the first operation.
-func (q *QuorumClient) Start(env sim.Env) { q.Client.Start(asking{env, q}) }
+func (q *QuorumClient) Start(env sim.Env) {
+	if q.Need < 1 {
+		panic(fmt.Sprintf("consensus: QuorumClient.Need is %d, so no answer would be accepted: use f + 1 for f Byzantine servers", q.Need))
+	}
+	q.Client.Start(asking{env, q})
+}
 
 // Timer passes the timer on to the wrapped Client.
 func (q *QuorumClient) Timer(env sim.Env, name string) { q.Client.Timer(asking{env, q}, name) }

@@ -229,6 +229,10 @@ type Request struct {
 	Command any
 }
 
+// OneAtATime marks Request as a type of which a client may have only one outstanding.
+// A sim.OpenClient refuses to overlap such requests.
+func (Request) OneAtATime() {}
+
 // Forward is a request that a server passes on to the leader.
 type Forward struct {
 	Client  sim.ID

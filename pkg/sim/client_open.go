@@ -1,6 +1,9 @@
 package sim
 
-import "time"
+import (
+	"fmt"
+	"time"
+)
 
 // OpenClient is an open-loop client. It begins operations at random times, whether or not
 // earlier ones have been answered, as many independent users would. Use it to study
@@ -8,6 +11,10 @@ import "time"
 //
 // It outputs an Invoke and a Return for each operation, which [Operations] and [Measure]
 // read. Its timers run on its own clock. Give each process its own OpenClient.
+//
+// A consensus.Server handles one operation of each client at a time. So an OpenClient stops
+// the run with an error if a consensus.Request would overlap an earlier operation. To put load
+// on those servers, use several [Client] processes.
 type OpenClient struct {
 	// Operations is how many requests to make, numbered from 1.
 	Operations uint64
@@ -82,7 +89,9 @@ func (c *OpenClient) Timer(env Env, name string) {
 		if c.Durable {
 			remember(env, c.op)
 		}
-		env.Output(Invoke{Op: c.op, Input: c.Request(c.op)})
+		request := c.Request(c.op)
+		c.refuseOverlap(request)
+		env.Output(Invoke{Op: c.op, Input: request})
 		c.try(env, c.op)
 	}
 	for len(c.due) > 0 && c.due[0].at <= env.Elapsed() {
@@ -93,6 +102,15 @@ func (c *OpenClient) Timer(env Env, name string) {
 		}
 	}
 	c.expect(env)
+}
+
+// refuseOverlap stops the run if the servers would drop an outstanding operation for this request.
+func (c *OpenClient) refuseOverlap(request any) {
+	if _, exclusive := request.(interface{ OneAtATime() }); exclusive && len(c.tries) > 0 {
+		panic(fmt.Sprintf("operation %d of an OpenClient begins before an earlier one is answered, "+
+			"but servers handle only one %T of each client at a time: "+
+			"use several sim.Client processes instead, and raise Config.Clients for more load", c.op, request))
+	}
 }
 
 func (c *OpenClient) try(env Env, op uint64) {
