@@ -19,7 +19,7 @@ type Rules struct {
 	Adjust func(c *sim.Config, seed uint64)
 	// Passed, if not nil, sees the n-th run of a random search unless it has failed. Its error ends the search.
 	Passed func(w *sim.World, n int) error
-	// LongFaults lets the faults of some random runs last until the calm.
+	// LongFaults lets the faults of some random runs last until the calm, also in trial.Search.
 	LongFaults bool
 	// MoreKinds adds kinds of runs to a random search, after its first 200. Other searches go without
 	// them, because grades and published seeds depend on their runs.

@@ -13,6 +13,17 @@ func window(r *sim.Rand, longest time.Duration) (from, to time.Duration) {
 	return from, min(to, Calm-time.Millisecond)
 }
 
+// timing draws the start and the end of an outage whose kind usually lasts up to longest.
+type timing func(r *sim.Rand, longest time.Duration) (from, to time.Duration)
+
+// longWindow is the timing in which an outage may fill the stormy time. It draws the length
+// first, because the calm would cut most long outages short.
+func longWindow(r *sim.Rand, _ time.Duration) (from, to time.Duration) {
+	length := r.Duration(sim.Uniform(time.Millisecond, Calm-time.Millisecond))
+	from = time.Duration(r.Uint64N(uint64(Calm - length)))
+	return from, from + length
+}
+
 // span is a time in which a server is out.
 type span struct {
 	server   sim.ID
@@ -34,14 +45,14 @@ func free(taken []span, s span, most int) bool {
 }
 
 // crashes are at a moment, or in the middle of an event.
-func (w Weather) crashes(c *sim.Config, r *sim.Rand) {
+func (w Weather) crashes(c *sim.Config, r *sim.Rand, draw timing) {
 	most := w.Most
 	if most == 0 {
 		most = c.Nodes
 	}
 	var taken []span
 	for range r.IntN(w.Crashes + 1) {
-		from, to := window(r, 1500*time.Millisecond)
+		from, to := draw(r, 1500*time.Millisecond)
 		out := span{sim.ID(r.IntN(c.Nodes)), from, to}
 		inEvent, effects := r.IntN(2) == 0, 1+r.IntN(4)
 		if !free(taken, out, most) {
@@ -56,10 +67,10 @@ func (w Weather) crashes(c *sim.Config, r *sim.Rand) {
 	}
 }
 
-func (w Weather) pauses(c *sim.Config, r *sim.Rand) {
+func (w Weather) pauses(c *sim.Config, r *sim.Rand, draw timing) {
 	var taken []span
 	for range r.IntN(w.Pauses + 1) {
-		from, to := window(r, 800*time.Millisecond)
+		from, to := draw(r, 800*time.Millisecond)
 		out := span{sim.ID(r.IntN(c.Nodes)), from, to}
 		if !free(taken, out, c.Nodes) {
 			continue
@@ -70,9 +81,9 @@ func (w Weather) pauses(c *sim.Config, r *sim.Rand) {
 }
 
 // cuts divide the servers at random, one way or both, for a while.
-func (w Weather) cuts(c *sim.Config, r *sim.Rand) {
+func (w Weather) cuts(c *sim.Config, r *sim.Rand, draw timing) {
 	for range r.IntN(w.Cuts + 1) {
-		from, to := window(r, 1500*time.Millisecond)
+		from, to := draw(r, 1500*time.Millisecond)
 		var a, b sim.Group
 		for id := range c.Nodes {
 			if r.IntN(2) == 0 {

@@ -57,6 +57,7 @@ func Search(ctx context.Context, o explore.Options, s Service) (explore.Findings
 	s, workload := s.searched()
 	offered := slices.Clone(builtIn)
 	s.offered = &offered
+	s.longOutages = o.Rules.LongFaults
 	system := explore.System{Crashes: s.Weather.Crashes, Pauses: s.Weather.Pauses, Cuts: s.Weather.Cuts, Most: s.Weather.Most, Calm: s.scale.calm(), Properties: byProperty}
 	variants, first := []variant{storm}, max(o.First, 1)
 	later := variants

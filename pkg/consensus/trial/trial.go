@@ -96,13 +96,15 @@ type Service struct {
 	Timed bool
 	// Adjust, if not nil, changes the world's Config before a run.
 	Adjust func(c *sim.Config, seed uint64)
-	// Once, if not nil, makes this a service that decides on a single value. All other fields
-	// except New, Properties and Timed are then ignored.
+	// Once, if not nil, makes this a service that decides on a single value. Its faults come from
+	// Once.Config. It uses no other fields except New, Properties and Timed, and refuses Also.
 	Once *Once
 
 	pace    pace // of the clients
 	scale   timescale
 	offered *[]string // in a Search, the properties of all verdicts so far
+
+	longOutages bool // in a Search with explore.Rules.LongFaults
 }
 
 // Report is the result of one run.

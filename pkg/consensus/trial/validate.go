@@ -17,6 +17,8 @@ func (s Service) validate() error {
 	switch {
 	case s.New == nil:
 		return errors.New("trial: Service.New is nil: give a function that makes a server")
+	case s.Once != nil && s.Also != nil:
+		return errors.New("trial: Service.Also is not checked with Once: check the World of the Report instead")
 	case s.Once != nil:
 		return cmp.Or(s.Once.validate(), s.validateProperties(builtIn[:4]))
 	case s.Servers < 1:

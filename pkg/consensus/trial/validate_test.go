@@ -150,3 +150,11 @@ func TestShortRunKnowsTermination(t *testing.T) {
 		t.Error(found.Schedule.Budget, err)
 	}
 }
+
+func TestOnceRefusesPropertiesThatItWouldNotCheck(t *testing.T) {
+	s := trial.Service{New: func(sim.ID) sim.Node { return decider{} }, Once: &trial.Once{}}
+	s.Also = func(*sim.World) []check.Verdict { return nil }
+	if _, err := trial.Run(s, 1); err == nil || !strings.Contains(err.Error(), "Also is not checked") {
+		t.Errorf("got %v", err)
+	}
+}

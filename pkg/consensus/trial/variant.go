@@ -36,7 +36,11 @@ func (n network) config(s *Service, seed uint64) sim.Config {
 	if aimed {
 		w.Crashes, w.Pauses, w.Cuts = 0, 0, 0
 	}
-	c := w.Config(seed, s.nodes(), s.Clients)
+	outages := window
+	if s.longOutages {
+		outages = longWindow
+	}
+	c := w.config(seed, s.nodes(), s.Clients, outages)
 	s.scale.stretchFaults(&c)
 	if aimed {
 		c.Link = sim.Link{Latency: latency(n.latency), Loss: n.loss * w.Loss, Duplicate: n.duplicate * w.Duplicate, Reorder: w.Reorder}

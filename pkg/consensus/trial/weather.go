@@ -66,6 +66,10 @@ func latency(mean time.Duration) sim.Law { return sim.Exponential(mean).Plus(tim
 // Weather and the seed. It panics if there are no servers, or if one of the Weather's
 // counts is negative.
 func (w Weather) Config(seed uint64, servers, clients int) sim.Config {
+	return w.config(seed, servers, clients, window)
+}
+
+func (w Weather) config(seed uint64, servers, clients int, outages timing) sim.Config {
 	if servers < 1 {
 		panic(fmt.Sprintf("trial: the argument servers of Weather.Config is %d: use at least 1", servers))
 	}
@@ -84,9 +88,9 @@ func (w Weather) Config(seed uint64, servers, clients int) sim.Config {
 	if w.Drift > 0 {
 		c.Clock = sim.DriftUpTo(w.Drift)
 	}
-	w.crashes(&c, r)
-	w.pauses(&c, r)
-	w.cuts(&c, r)
+	w.crashes(&c, r, outages)
+	w.pauses(&c, r, outages)
+	w.cuts(&c, r, outages)
 	w.spells(&c, sim.NewRand(sim.NewRand(^seed).Uint64())) // a stream of its own: what is above stays the same
 	var all sim.Group
 	for id := range sim.ID(servers + clients) {
