@@ -3,6 +3,7 @@ package sim
 import (
 	"fmt"
 	"reflect"
+	"slices"
 	"sync"
 	"time"
 )
@@ -57,12 +58,10 @@ func Encode(v any) (name string, data []byte, err error) {
 	if o, ok := v.(Opaque); ok {
 		return o.Type, o.Data, nil
 	}
-	t := reflect.TypeOf(v)
-	if err := messageType(t); err != nil {
+	if err := messageType(reflect.TypeOf(v)); err != nil {
 		return "", nil, err
 	}
-	data, err = appendValue(nil, v)
-	return writtenName(t), data, err
+	return encodeValue(v)
 }
 
 // Decode is the inverse of Encode. The type must have been registered with Messages, and
@@ -77,6 +76,20 @@ func Decode(name string, data []byte) (any, error) {
 		return nil, fmt.Errorf("decode %s: %w", name, err)
 	}
 	return into.Elem().Interface(), nil
+}
+
+// encodeValue returns the name of a value's type, and its canonical bytes. It allocates once,
+// instead of growing a slice.
+func encodeValue(v any) (name string, data []byte, err error) {
+	t := reflect.TypeOf(v)
+	c, err := planOf(t)
+	if err != nil {
+		return writtenName(t), nil, err
+	}
+	buffer := scratch.Get().(*[]byte)
+	defer scratch.Put(buffer)
+	*buffer, err = c.write((*buffer)[:0], reflect.ValueOf(v))
+	return c.nameOf(t), slices.Clone(*buffer), err
 }
 
 func appendValue(to []byte, v any) ([]byte, error) {
@@ -114,11 +127,14 @@ func fingerprint(v any) (uint64, error) {
 	if v == nil {
 		return 0, nil
 	}
+	c, err := planOf(reflect.TypeOf(v))
+	if err != nil {
+		return 0, err
+	}
 	buffer := scratch.Get().(*[]byte)
 	defer scratch.Put(buffer)
-	data, err := appendValue((*buffer)[:0], v)
-	*buffer = data
-	return hashBytes(hashString(0, reflect.TypeOf(v).String()), data), err
+	*buffer, err = c.write((*buffer)[:0], reflect.ValueOf(v))
+	return hashBytes(c.typeHash, *buffer), err
 }
 
 var scratch = sync.Pool{New: func() any { return new([]byte) }}

@@ -14,8 +14,8 @@ func Pack(value any) (Opaque, error) {
 	if value == nil {
 		return Opaque{}, fmt.Errorf("nil cannot be stored: store a value")
 	}
-	data, err := appendValue(nil, value)
-	return Opaque{Type: writtenName(reflect.TypeOf(value)), Data: data}, err
+	name, data, err := encodeValue(value)
+	return Opaque{Type: name, Data: data}, err
 }
 
 // Unpack decodes into the pointer, which must point to the type that was

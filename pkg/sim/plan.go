@@ -20,17 +20,37 @@ type plan struct {
 	read  func(*reader, reflect.Value) error
 }
 
-var plans sync.Map // reflect.Type → *plan
+// codec is the plan of a whole value, with what is needed of its type each time.
+type codec struct {
+	*plan
+	name     string // its writtenName, or empty if a later registration can change that
+	typeHash uint64 // with which its fingerprints begin
+}
 
-func planOf(t reflect.Type) (*plan, error) {
-	if p, ok := plans.Load(t); ok {
-		return p.(*plan), nil
+var codecs sync.Map // reflect.Type → *codec
+
+func planOf(t reflect.Type) (*codec, error) {
+	if c, ok := codecs.Load(t); ok {
+		return c.(*codec), nil
 	}
 	p, err := planner{}.plan(t)
-	if err == nil {
-		plans.Store(t, p)
+	if err != nil {
+		return nil, err
 	}
-	return p, err
+	c := &codec{plan: p, typeHash: hashString(0, t.String())}
+	if isOwn(t) {
+		c.name = writtenName(t)
+	}
+	codecs.Store(t, c)
+	return c, nil
+}
+
+// nameOf returns the writtenName of the codec's type.
+func (c *codec) nameOf(t reflect.Type) string {
+	if c.name != "" {
+		return c.name
+	}
+	return writtenName(t)
 }
 
 // planner makes plans; it remembers those under way, so that a type may
@@ -249,12 +269,13 @@ func writeString(to []byte, v reflect.Value) ([]byte, error) {
 }
 
 func writeSignature(to []byte, v reflect.Value) ([]byte, error) {
-	if mark := v.Field(2); !mark.IsNil() && mark.Elem().Field(0).Len() > 0 {
-		to = binary.AppendVarint(to, signing.Tag+v.Field(0).Int())
-		return append(to, mark.Elem().Field(0).String()...), nil
+	s, _ := reflect.TypeAssert[Signature](v)
+	if s.mark != nil && s.mark.Proof != "" {
+		to = binary.AppendVarint(to, signing.Tag+int64(s.signer))
+		return append(to, s.mark.Proof...), nil
 	}
-	to = binary.AppendVarint(to, v.Field(0).Int())
-	return binary.LittleEndian.AppendUint64(to, v.Field(1).Uint()), nil
+	to = binary.AppendVarint(to, int64(s.signer))
+	return binary.LittleEndian.AppendUint64(to, s.digest), nil
 }
 
 func writeAny(to []byte, v reflect.Value) ([]byte, error) {
@@ -266,11 +287,13 @@ func writeAny(to []byte, v reflect.Value) ([]byte, error) {
 	if err != nil {
 		return to, err
 	}
-	data, err := p.write(nil, inner)
-	if err != nil {
+	name := p.nameOf(inner.Type())
+	to = append(binary.AppendUvarint(to, uint64(len(name))), name...)
+	start := len(to)
+	if to, err = p.write(to, inner); err != nil {
 		return to, err
 	}
-	to, _ = writeString(to, reflect.ValueOf(writtenName(inner.Type())))
-	to = binary.AppendUvarint(to, uint64(len(data)))
-	return append(to, data...), nil
+	var length [binary.MaxVarintLen64]byte
+	size := binary.PutUvarint(length[:], uint64(len(to)-start))
+	return slices.Insert(to, start, length[:size]...), nil
 }

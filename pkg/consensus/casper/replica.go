@@ -197,7 +197,7 @@ func (r *Replica) build(env sim.Env, parent Branch) {
 	tally := r.config.at(parent, r.slot)
 	for _, history := range r.seen {
 		for _, v := range history {
-			if r.config.counts(tally, v.Vote) {
+			if v.Target == tally.previous && r.config.counts(tally, v.Vote) { // the first test rules out most votes cheaply
 				b.Votes = append(b.Votes, v)
 			}
 		}
@@ -225,7 +225,10 @@ func (r *Replica) keep(command any) {
 
 // missing returns the commands in the pool that a branch does not hold.
 func (r *Replica) missing(b Branch) (commands []any) {
-	held := keysIn(r.path(b, r.delivered))
+	if len(r.pool) == 0 {
+		return nil
+	}
+	held := r.undelivered(b)
 	for _, p := range r.pool {
 		if !held[p.key] {
 			commands = append(commands, p.command)
@@ -234,9 +237,10 @@ func (r *Replica) missing(b Branch) (commands []any) {
 	return commands
 }
 
-func keysIn(blocks []Block) map[consensus.Digest]bool {
+// undelivered returns the keys of a branch's commands above the height that is delivered.
+func (r *Replica) undelivered(branch Branch) map[consensus.Digest]bool {
 	keys := map[consensus.Digest]bool{}
-	for _, b := range blocks {
+	for b := range r.ancestors(branch, r.delivered) {
 		for _, command := range b.Commands {
 			keys[keyOf(command)] = true
 		}
@@ -246,11 +250,13 @@ func keysIn(blocks []Block) map[consensus.Digest]bool {
 
 // deliver passes the commands of a branch that are new to the application.
 func (r *Replica) deliver(env sim.Env, upTo Branch) {
-	blocks := r.path(upTo, r.delivered)
-	r.delivered = max(r.delivered, upTo.Height)
-	done := keysIn(blocks)
+	if upTo.Height <= r.delivered {
+		return
+	}
+	blocks, done := slices.Collect(r.ancestors(upTo, r.delivered)), r.undelivered(upTo)
+	r.delivered = upTo.Height
 	r.pool = slices.DeleteFunc(r.pool, func(p pending) bool { return done[p.key] })
-	for _, b := range blocks {
+	for _, b := range slices.Backward(blocks) {
 		for _, command := range b.Commands {
 			if r.entries++; r.app != nil {
 				r.app.Deliver(env, consensus.Entry{Index: r.entries, Command: command})

@@ -1,6 +1,7 @@
 package casper
 
 import (
+	"iter"
 	"slices"
 
 	"github.com/faultline-go/faultline/pkg/consensus"
@@ -37,10 +38,21 @@ func (r *Replica) hasFinalised(c Checkpoint) bool {
 
 func (r *Replica) branch(tip consensus.Digest) Branch { return r.branches[r.index[tip]] }
 
+// ancestors yields the blocks of a branch above a height, newest first, without copying them.
+func (r *Replica) ancestors(b Branch, above int) iter.Seq[*Block] {
+	return func(yield func(*Block) bool) {
+		at := &b
+		for at.Height > max(above, 0) && yield(&at.Tip) {
+			at = &r.branches[r.index[at.Tip.Parent]]
+		}
+	}
+}
+
 // path returns the blocks of a branch above a height, oldest first.
 func (r *Replica) path(b Branch, above int) (blocks []Block) {
-	for ; b.Height > max(above, 0); b = r.branch(b.Tip.Parent) {
-		blocks = append(blocks, b.Tip)
+	blocks = slices.Grow(blocks, max(b.Height-max(above, 0), 0))
+	for block := range r.ancestors(b, above) {
+		blocks = append(blocks, *block)
 	}
 	slices.Reverse(blocks)
 	return blocks
@@ -48,6 +60,9 @@ func (r *Replica) path(b Branch, above int) (blocks []Block) {
 
 // forkHeight returns the height of the last block that two branches share.
 func (r *Replica) forkHeight(a, b Branch) int {
+	if a.Tip.Parent == b.Tip.ID { // the usual case
+		return b.Height
+	}
 	for a.Tip.ID != b.Tip.ID {
 		if a.Height < b.Height {
 			a, b = b, a
@@ -89,6 +104,9 @@ func (r *Replica) valid(parent Branch, b Block) bool {
 func (r *Replica) add(env sim.Env, block Block) {
 	b := r.config.extend(r.branch(block.Parent), block)
 	r.index[block.ID] = len(r.branches)
+	if len(r.branches) == cap(r.branches) { // append would grow it by only a quarter, and a Branch is large
+		r.branches = slices.Grow(r.branches, len(r.branches))
+	}
 	r.branches = append(r.branches, b)
 	for _, v := range block.Votes {
 		r.witness(env, v)

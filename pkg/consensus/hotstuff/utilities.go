@@ -26,7 +26,7 @@ func (r *Replica) count(from sim.ID, v Vote) (qc QC, complete bool) {
 	if v.View+1 < r.curView || !r.signed(from, v.Type, v.View, v.Node, v.Sig) {
 		return QC{}, false
 	}
-	qc = QC{v.Type, v.View, v.Node, nil}
+	qc = QC{v.Type, v.View, v.Node, make([]sim.Signature, 0, r.c.Quorum)}
 	for _, o := range r.votes {
 		if o.Type == v.Type && o.View == v.View && o.Node == v.Node {
 			if o.Sig == v.Sig {

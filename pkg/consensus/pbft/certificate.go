@@ -120,6 +120,9 @@ func addVote[V vote](votes []V, v V) []V {
 			return votes
 		}
 	}
+	if votes == nil {
+		votes = make([]V, 0, 8) // enough for most clusters
+	}
 	return append(votes, v)
 }
 
@@ -128,6 +131,7 @@ func matching[V vote](votes []V, p Place, need int, same func(a, b Place) bool) 
 	if len(votes) < need {
 		return nil, false
 	}
+	list = make([]V, 0, len(votes))
 	for _, v := range votes {
 		if same(v.place(), p) {
 			list = append(list, v)

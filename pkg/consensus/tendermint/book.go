@@ -68,18 +68,17 @@ func (t *tally) add(v Prevote) {
 	t.counts = append(t.counts, count{v.ID, 1})
 }
 
-func (t *tally) votesFor(id consensus.Digest) (list []Prevote) {
+func (t *tally) votesFor(id consensus.Digest) []Prevote { return collect[Prevote](t, id) }
+
+func (t *tally) commit(id consensus.Digest) []Precommit { return collect[Precommit](t, id) }
+
+// collect returns the votes for a value.
+func collect[V Prevote | Precommit](t *tally, id consensus.Digest) (list []V) {
+	list = slices.Grow(list, t.of(id))
 	for _, v := range t.votes {
 		if v.ID == id {
-			list = append(list, v)
+			list = append(list, V(v))
 		}
-	}
-	return list
-}
-
-func (t *tally) commit(id consensus.Digest) (list []Precommit) {
-	for _, v := range t.votesFor(id) {
-		list = append(list, Precommit(v))
 	}
 	return list
 }
