@@ -57,7 +57,10 @@ func causalByDefinition(history []sim.Operation) Verdict {
 func randomHistory(r *sim.Rand, n, clients, keys int, wrong float64) []sim.Operation {
 	history := make([]sim.Operation, n)
 	latest, values := map[string]int{}, map[string][]int{}
-	first := r.IntN(2) // 0 is also the initial value
+	first := 1
+	if wrong > 0 && r.Bool(0.5) {
+		first = 0 // which is also the initial value
+	}
 	for i := range history {
 		at, key := time.Duration(i), fmt.Sprint(r.IntN(keys))
 		o := sim.Operation{Client: sim.ID(r.IntN(clients)), Op: uint64(i), Invoked: at, Returned: at + time.Duration(r.IntN(5)), Pending: r.Bool(0.1)}
