@@ -21,7 +21,7 @@ func FuzzCompactMembers(f *testing.F) {
 	f.Fuzz(func(t *testing.T, form []byte) {
 		if got, ok := compactMembers(form); ok {
 			if want, err := decodeMembers("", form); err != nil || !reflect.DeepEqual(got, want) {
-				t.Errorf("%q gives %q, want %q, %v", form, got, want, err)
+				t.Errorf("%q gives %v, want %v, %v", form, got, want, err)
 			}
 		}
 		var want string

@@ -110,7 +110,7 @@ func TestAWrongScheduleIsRefusedByName(t *testing.T) {
 		{`{"Schedule": 1, "Nodes": null}`, `Nodes is null: give a whole number`},
 		{`{"Schedule": 1, "Nodes": 3.5}`, `Nodes is 3.5: give a whole number`},
 		{`{"Schedule": 1, "Nodes": 3} more`, `after the closing brace`},
-		{`{"Schedule": 1, "Nodes": 3`, `EOF`},
+		{`{"Schedule": 1, "Nodes": 3`, `the text: unexpected`},
 		{`{"Schedule": 1, "Nodes": 3, "Seed": -1}`, `Seed is -1: give a whole number, not negative`},
 		{`{"Schedule": 1, "Nodes": 3, "Check": 1}`, `Check is 1: give true or false`},
 		{`{"Schedule": 1, "Nodes": 3, "Names": "ada"}`, `Names is "ada": give a list`},
