@@ -120,6 +120,9 @@ func (f *runFlags) run(cmd *cobra.Command, e *experiment.Experiment) error {
 			return f.record(cmd, job, f.out)
 		}
 		results, err := job.Do(cmd.Context())
+		if stopped, ok := errors.AsType[*experiment.Interrupted](err); ok && stopped.Done > 0 {
+			return nil, keepRuns(e, err, func(path string) error { return saveInterrupted(stopped, path) })
+		}
 		return results, interrupted(cmd.Context(), err)
 	})
 }

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"os"
@@ -36,6 +37,30 @@ func (f *runFlags) record(cmd *cobra.Command, job experiment.Job, path string) (
 	return results, err
 }
 
+// keepRuns lets save write the finished runs of an interrupted job to a new file in the working
+// directory. It returns the command's error, which says how to use that file.
+func keepRuns(e *experiment.Experiment, why error, save func(path string) error) error {
+	file, err := os.CreateTemp(".", e.Name+"-interrupted-*.jsonl")
+	if err != nil {
+		return fmt.Errorf("interrupted: %w; the finished runs could not be kept: %w", why, err)
+	}
+	path := filepath.Base(file.Name())
+	if err := cmp.Or(file.Close(), save(path)); err != nil {
+		os.Remove(path)
+		return fmt.Errorf("interrupted: %w; the finished runs could not be kept: %w", why, err)
+	}
+	return fmt.Errorf("interrupted: %w; %s has the finished runs: read them with run --from %[2]s, "+
+		"or repeat the command with --each --json --out %[2]s --resume as its output flags", why, path)
+}
+
+func saveInterrupted(stopped *experiment.Interrupted, path string) error {
+	code, err := bundle.Code()
+	if err != nil {
+		return err
+	}
+	return stopped.Save(path, code)
+}
+
 // printShard writes the runs of a shard to standard output when all have finished.
 func (f *runFlags) printShard(cmd *cobra.Command, job experiment.Job, bar *bar) error {
 	dir, err := scratch.Dir("", "faultline-shard")
@@ -47,6 +72,9 @@ func (f *runFlags) printShard(cmd *cobra.Command, job experiment.Job, bar *bar) 
 	_, err = f.record(cmd, job, path)
 	bar.clear()
 	if ctx := cmd.Context(); ctx.Err() != nil {
+		if runs, err := os.ReadFile(path); err == nil {
+			return keepRuns(job.Experiment, ctx.Err(), func(path string) error { return os.WriteFile(path, runs, 0o644) })
+		}
 		return interrupted(ctx, ctx.Err())
 	}
 	if err != nil {

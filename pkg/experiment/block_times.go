@@ -20,8 +20,8 @@ var blockTimes = &Experiment{
 	},
 	Metrics: []Metric{
 		{Name: "wait", Unit: "s", About: "The mean time from one block to the next."},
-		{Name: "long", About: "The share of the waits that are longer than limit."},
-		{Name: "first", About: "The share of the blocks that the weakest miner finds."},
+		{Name: "long", share: true, About: "The share of the waits that are longer than limit."},
+		{Name: "first", share: true, About: "The share of the blocks that the weakest miner finds."},
 	},
 	Perform: performBlockTimes,
 }

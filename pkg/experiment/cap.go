@@ -5,6 +5,8 @@ import (
 	"time"
 
 	checks "github.com/faultline-go/faultline/pkg/check"
+	"github.com/faultline-go/faultline/pkg/internal/library/stats"
+	"github.com/faultline-go/faultline/pkg/internal/system/convert"
 	"github.com/faultline-go/faultline/pkg/register"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -33,15 +35,15 @@ var capTheorem = &Experiment{
 		{Name: "read_repair", Kind: Choice, Choices: []string{"yes", "no"}, About: "With mode=ap: whether a read compares all copies after it has answered."},
 	},
 	Metrics: []Metric{
-		{Name: "availability", About: "The share of requests made during the partition that were answered within the bound."},
-		{Name: "availability_all", About: "The share of all requests that were answered within the bound."},
+		{Name: "availability", share: true, About: "The share of requests made during the partition that were answered within the bound."},
+		{Name: "availability_all", share: true, About: "The share of all requests that were answered within the bound."},
 		{Name: "unexpected", Unit: "requests", About: "How many requests during the partition had an unexpected outcome. cp: answered on a side without a majority, or unanswered on a side with one; ap: unanswered."},
 		{Name: "linearizable", About: "Whether the history of all requests is linearizable.", Chance: true},
-		{Name: "stale", About: "The share of reads that returned an old value although a newer one had been written before they began."},
-		{Name: "latency", Unit: "ms", About: "The median latency while there is no partition."},
-		{Name: "latency_p99", Unit: "ms", About: "The 99th percentile of the latency while there is no partition."},
+		{Name: "stale", share: true, About: "The share of reads that returned an old value although a newer one had been written before they began."},
+		{Name: "latency", Unit: "ms", About: "The median latency of the requests answered while there is no partition."},
+		{Name: "latency_p99", Unit: "ms", About: "The 99th percentile of those requests."},
 		{Name: "latency_split", Unit: "ms", About: "The median latency of the requests answered during the partition."},
-		{Name: "latency_split_p99", Unit: "ms", About: "The 99th percentile of the latency during the partition."},
+		{Name: "latency_split_p99", Unit: "ms", About: "The 99th percentile of those requests."},
 		{Name: "converged", About: "Whether all copies are equal at the end.", Chance: true},
 		{Name: "convergence", Unit: "ms", About: "With clients=pair: the time from the end of the partition until all copies are equal, if they converge."},
 	},
@@ -169,8 +171,9 @@ func (run *capRun) measure(t *Trial, outs []sim.Out) {
 	}
 	latency := func(of []sim.Operation, median, tail string) {
 		if l := sim.Measure(of, 0, run.end); l.Returned > 0 {
-			t.Measure(median, ms(l.Quantile(.5)))
-			t.Measure(tail, ms(l.Quantile(.99)))
+			answered := convert.All(l.Latencies, ms)
+			t.Measure(median, stats.Quantile(answered, .5))
+			t.Measure(tail, stats.Quantile(answered, .99))
 		}
 	}
 	latency(whole, "latency", "latency_p99")

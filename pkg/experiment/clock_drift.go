@@ -20,7 +20,7 @@ var clockDrift = &Experiment{
 			About: "How many times the clocks are read during the run; reading them should not affect them."},
 	},
 	Metrics: []Metric{
-		{Name: "offset", Unit: "s", About: "How far the first clock is ahead of true time at the end."},
+		{Name: "offset", Unit: "s", Signed: true, About: "How far the first clock is ahead of true time at the end."},
 		{Name: "apart", Unit: "s", About: "How far apart the two clocks are at the end."},
 	},
 	Perform: performClockDrift,

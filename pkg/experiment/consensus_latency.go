@@ -9,13 +9,15 @@ import (
 	"github.com/faultline-go/faultline/pkg/consensus/casper"
 	"github.com/faultline-go/faultline/pkg/consensus/nakamoto"
 	"github.com/faultline-go/faultline/pkg/internal/library/protocols"
+	"github.com/faultline-go/faultline/pkg/internal/library/stats"
 	"github.com/faultline-go/faultline/pkg/internal/library/twins"
+	"github.com/faultline-go/faultline/pkg/internal/system/convert"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
 var consensusLatency = &Experiment{
 	Name:  "consensus-latency",
-	About: "Clients in a closed loop write to a replicated store: what does a commit cost with each algorithm, and how long is the store unavailable when the leader crashes?",
+	About: "Clients in a closed loop write to a replicated store: what does a commit cost with each algorithm, and how long is the store unavailable when the leader crashes or is cut off?",
 	Runs:  20,
 	Params: slices.Concat([]Param{
 		{Name: "algorithm", Kind: Choice, Choices: protocols.Names(protocols.Broadcast, protocols.Crash, protocols.ProofOfWork, protocols.Byzantine, protocols.ProofOfStake), About: "The algorithm that the servers use to agree on the next command."},
@@ -28,39 +30,68 @@ var consensusLatency = &Experiment{
 		{Name: "linger", Unit: "ms", Default: 5, Max: hour, About: "The longest that a command waits for its batch to fill."},
 		{Name: "loss", Max: 0.9, About: "The probability that a message between servers is lost."},
 		{Name: "crash", Kind: Choice, Choices: []string{"none", "leader"}, About: "Whether the leader crashes after the other measurements, so that the downtime can be measured; if there is no leader, server 0 crashes."},
-		{Name: "operations", Kind: Integer, Default: 200, Min: 1, Max: 1_000_000, About: "How many answers are measured, after each client's first."},
+		{Name: "operations", Kind: Integer, Default: 200, Min: 1, Max: 1_000_000, About: "How many answers are measured, after each client's first; with a partition, this is the minimum."},
 		{Name: "service", Unit: "ms", Max: hour, About: "How long a server takes to process each incoming message."},
 		{Name: "client_delay", Unit: "ms", Default: 0.5, Min: 0.001, Max: hour, About: "How long a message between a client and a server takes; these messages are never lost."},
-		{Name: "timeout", Unit: "ms", Default: 150, Min: 1, Max: hour, About: "How long a leader must be silent, at least, before it is suspected; also how long before a message that has not been ordered is resent. With casper, a slot is a third of this, and an epoch has four slots."},
-		{Name: "retry", Unit: "ms", Default: 100, Min: 1, Max: hour, About: "How long a client waits before it tries another server."},
-		{Name: "limit", Unit: "s", Default: 10, Min: 0.1, Max: 1_000_000, About: "The run counts as stalled if no client gets an answer for this long."},
-	}, delaysLike("constant", 5, 5), chainParams),
+		{Name: "regions", Kind: Table, About: "The one-way delays between regions, with a row for each. Servers are dealt out to the regions in turn, and clients are in the first. The other delays are added to these."},
+	}, serverDelayParams(), []Param{
+		{Name: "timeout", Unit: "ms", Min: 1, Max: hour, rule: "30 mean delays", follow: func(t *Trial) time.Duration { return paceOf(t).timeout() },
+			About: "How long a leader must be silent, at least, before it is suspected; also how long before a message that has not been ordered is resent. With casper, a slot is a third of this, and an epoch has four slots."},
+		{Name: "retry", Unit: "ms", Min: 1, Max: hour, rule: "20 mean delays", follow: func(t *Trial) time.Duration { return paceOf(t).retry() },
+			About: "How long a client waits before it tries another server. With nakamoto, the default is six intervals."},
+		{Name: "limit", Unit: "s", Min: 0.1, Max: 1_000_000, rule: "3000 mean delays", follow: func(t *Trial) time.Duration { return paceOf(t).limit(t.Time("timeout")) },
+			About: "The run counts as stalled if no client gets an answer for this long. The default is at least 100 timeouts, and 100 of nakamoto's intervals."},
+	}, partitionParams, chainParams),
 	Metrics: []Metric{
 		{Name: "commit", Unit: "ms", About: "The mean time from when a request can reach a server until the first correct server commits it."},
-		{Name: "latency", Unit: "ms", About: "The mean time from a client's request to its answer."},
+		{Name: "latency", Unit: "ms", About: "The mean time from a client's request to its answer. Like the other costs, it has no value in a run that stalls."},
+		{Name: "latency_p50", Unit: "ms", About: "The median of that time over the run's requests."},
+		{Name: "latency_p99", Unit: "ms", About: "Its 99th percentile over the run's requests; with fewer than 100 of them, this is the maximum."},
+		{Name: "latency_max", Unit: "ms", About: "The time that the run's slowest request took."},
 		{Name: "messages", About: "How many messages the servers sent each other per answer."},
 		{Name: "throughput", Unit: "1/s", About: "Answers per second, over all clients."},
 		{Name: "stalled", Chance: true, About: "Whether the run stalled before all answers were measured."},
+		{Name: "unanswered", Unit: "requests", About: "How many requests had no answer when the run stalled, including those that were never sent."},
 		{Name: "downtime", Unit: "ms", About: "The longest time without a commit, from the crash until the servers have recovered, that is, committed twice as many new requests as there are servers. Not measured if they never recover."},
 		{Name: "dead", Chance: true, About: "Whether the servers never recover after the crash."},
 		{Name: "forked", Chance: true, About: "Whether two correct servers committed different requests at the same log position, or one reverted a commit; this is more likely in a longer run."},
 	},
-	Perform: performConsensusLatency,
+	Perform:    func(t *Trial) error { return newLatencyRun(t, networkOf(t)).measure() },
+	partitions: true,
 }
 
-func performConsensusLatency(t *Trial) error { return newLatencyRun(t, delayOf(t)).measure() }
-
-func newLatencyRun(t *Trial, delay sim.Law) *latencyRun {
-	return &latencyRun{Trial: t, delay: delay, algorithm: protocols.Find(t.Choice("algorithm")), nodes: t.Int("nodes"), faulty: t.Int("faulty"), begun: map[operation]time.Duration{}, committed: map[operation]time.Duration{}, log: map[uint64]operation{}}
+// serverDelayParams returns the delayParams for a constant 5 ms, which a table of regions replaces.
+func serverDelayParams() []Param {
+	params := delaysLike("constant", 5, 5)
+	least := &params[slices.IndexFunc(params, func(p Param) bool { return p.Name == "least" })]
+	least.rule = "5, or 0 with regions"
+	least.follow = func(t *Trial) time.Duration {
+		if regionsOf(t) != nil {
+			return 0
+		}
+		return 5 * time.Millisecond
+	}
+	return params
 }
 
-func (l *latencyRun) measure() error {
+func newLatencyRun(t *Trial, n network) *latencyRun {
+	t.latency = &latencyRun{
+		Trial: t, network: n, algorithm: protocols.Find(t.Choice("algorithm")), nodes: t.Int("nodes"), faulty: t.Int("faulty"),
+		begun: map[operation]time.Duration{}, committed: map[operation]time.Duration{}, log: map[uint64]operation{}, resumed: map[sim.ID]bool{},
+	}
+	return t.latency
+}
+
+func (l *latencyRun) measure() (err error) {
 	if l.faulty >= l.nodes {
 		return fmt.Errorf("all %d servers are faulty: set faulty to less than nodes", l.nodes)
 	}
+	if l.partition, err = partitionOf(l.Trial, l.network); err != nil {
+		return err
+	}
 	l.build()
 	l.run()
-	l.MeasureIf("forked", l.forked)
+	l.MeasureIf("forked", l.result.Forked)
 	return nil
 }
 
@@ -73,29 +104,30 @@ type operation struct {
 // latencyRun is a run of consensus-latency under way.
 type latencyRun struct {
 	*Trial
+	network
 	algorithm     protocols.Protocol
 	nodes, faulty int
-	delay         sim.Law
+	partition     Partition
 	names         []string      // nil for the simulator's own
 	casper        casper.Config // zero for the default timing
 	world         *sim.World
-	sent          uint64 // by servers to servers
+	reach         time.Duration // the time that a request needs to the nearest server
+	sent          uint64        // by servers to servers
 
-	began      time.Duration // when the measurement began
-	sentBefore uint64        // until then
-	latencies  []time.Duration
+	began  time.Duration // when the measurement began
+	result ConsensusResult
 
 	read      int // outputs
 	last      time.Duration
-	answers   int
 	greeted   int // clients that have had an answer
 	begun     map[operation]time.Duration
 	committed map[operation]time.Duration
 	log       map[uint64]operation // what was committed first at each place
-	forked    bool
-	latency   time.Duration // of all answers together
-	commit    time.Duration // of those that were committed
-	honest    int           // how many those are
+	commit    time.Duration        // of all answers that were committed
+	honest    int                  // how many those are
+
+	healed  time.Duration   // 0: no partition has ended yet
+	resumed map[sim.ID]bool // the clients that have had an answer since
 
 	crashed time.Duration // 0: no crash yet
 	moved   time.Duration // when something was committed last
@@ -104,12 +136,9 @@ type latencyRun struct {
 }
 
 func (l *latencyRun) build() {
-	clients := l.Int("clients")
-	c := sim.Config{Nodes: l.nodes, Clients: clients, Names: l.names, Link: sim.Link{Latency: l.delay, Loss: l.Number("loss")}, Budget: sim.Budget{Events: 100_000_000}}
-	near := sim.Link{Latency: sim.Constant(l.Time("client_delay"))}
-	for id := l.nodes; id < l.nodes+clients; id++ {
-		c.Links = append(c.Links, sim.LinkRule{From: sim.ID(id), To: sim.Any, Link: near}, sim.LinkRule{From: sim.Any, To: sim.ID(id), Link: near})
-	}
+	c := sim.Config{Nodes: l.nodes, Clients: l.Int("clients"), Names: l.names, Budget: sim.Budget{Events: 100_000_000}}
+	l.connect(&c, l.Number("loss"), l.Time("client_delay"))
+	l.reach = l.Time("client_delay") + l.nearest(l.nodes)
 	for id := l.nodes - l.faulty; id < l.nodes && l.faultyCrash(); id++ {
 		c.Faults = append(c.Faults, sim.Crash(0, sim.ID(id)))
 	}
@@ -192,22 +221,44 @@ func (l *latencyRun) twoFaced(s setting) sim.Node {
 // leader if asked to.
 func (l *latencyRun) run() {
 	stalled := l.until(func() bool { return l.greeted == l.Int("clients") })
-	want := l.Int("operations")
-	l.began, l.sentBefore, l.latencies = l.world.Now(), l.sent, nil
-	l.answers, l.latency, l.commit, l.honest = 0, 0, 0, 0
+	want, sentBefore, r := l.Int("operations"), l.sent, &l.result
+	l.began, l.commit, l.honest = l.world.Now(), 0, 0
+	r.Latencies, r.answeredAt = nil, nil
+	if !stalled && l.partition.Servers > 0 {
+		if stalled = l.split(); stalled {
+			r.Unanswered = l.Int("clients") - len(l.resumed)
+		}
+	}
 	if !stalled {
-		stalled = l.until(func() bool { return l.answers >= want })
+		stalled = l.until(func() bool { return len(r.Latencies) >= want })
 	}
+	r.Unanswered = max(r.Unanswered, want-len(r.Latencies))
+	r.Elapsed, r.Messages = l.world.Now()-l.began, int(l.sent-sentBefore)
 	l.MeasureIf("stalled", stalled)
-	if n := float64(l.answers); !stalled {
-		l.Measure("commit", ms(l.commit)/float64(l.honest))
-		l.Measure("latency", ms(l.latency)/n)
-		l.Measure("messages", float64(l.sent-l.sentBefore)/n)
-		l.Measure("throughput", n/(l.world.Now()-l.began).Seconds())
+	l.Measure("unanswered", float64(r.Unanswered))
+	if stalled {
+		return
 	}
-	if l.Choice("crash") == "leader" && !stalled {
+	l.measureCosts()
+	if l.Choice("crash") == "leader" {
 		l.crash()
 	}
+}
+
+func (l *latencyRun) measureCosts() {
+	r, n := l.result, float64(len(l.result.Latencies))
+	var sum time.Duration
+	for _, latency := range r.Latencies {
+		sum += latency
+	}
+	sorted := convert.All(slices.Sorted(slices.Values(r.Latencies)), ms)
+	l.Measure("commit", ms(l.commit)/float64(l.honest))
+	l.Measure("latency", ms(sum)/n)
+	l.Measure("latency_p50", stats.Quantile(sorted, .5))
+	l.Measure("latency_p99", stats.Quantile(sorted, .99))
+	l.Measure("latency_max", stats.Quantile(sorted, 1))
+	l.Measure("messages", float64(r.Messages)/n)
+	l.Measure("throughput", n/r.Elapsed.Seconds())
 }
 
 // crash crashes the leader at a random moment and measures the downtime.
@@ -256,7 +307,7 @@ func (l *latencyRun) until(met func() bool) (stalled bool) {
 		for ; l.read < len(w.Outputs()); l.read++ {
 			l.note(w.Outputs()[l.read])
 		}
-		stalled = w.Now() > l.last+limit
+		stalled = w.Now() > max(l.last, l.healed)+limit
 		return stalled || met()
 	})
 	if stop.Why == sim.Failed || stop.Why == sim.BudgetSpent {
@@ -276,15 +327,17 @@ func (l *latencyRun) note(out sim.Out) {
 			l.commits(v.Entry.Index, operation{p.Client, p.Op}, out.At)
 		}
 	case nakamoto.Broken:
-		l.forked = true
+		l.result.Forked = true
 	case sim.Return:
 		o := operation{out.Node, v.Op}
 		l.last = out.At
-		l.answers++
-		l.latency += out.At - l.begun[o]
-		l.latencies = append(l.latencies, out.At-l.begun[o])
+		l.result.Latencies = append(l.result.Latencies, out.At-l.begun[o])
+		l.result.answeredAt = append(l.result.answeredAt, out.At-l.began)
+		if l.healed > 0 && out.At > l.healed {
+			l.resumed[out.Node] = true
+		}
 		if at, known := l.committed[o]; known { // else a liar has answered
-			l.commit += at - l.begun[o] - l.Time("client_delay")
+			l.commit += at - l.begun[o] - l.reach
 			l.honest++
 		}
 		if v.Op == 1 {
@@ -299,7 +352,7 @@ func (l *latencyRun) commits(index uint64, o operation, at time.Duration) {
 	if first, known := l.log[index]; !known {
 		l.log[index] = o
 	} else if first != o {
-		l.forked = true
+		l.result.Forked = true
 	}
 	if _, before := l.committed[o]; before {
 		return

@@ -15,7 +15,8 @@ import (
 func (rs Results) WriteCSV(w io.Writer) error {
 	out := csv.NewWriter(w)
 	head := append([]string{"experiment", "runs", "seed"}, rs.paramNames()...)
-	rows := [][]string{append(head, "metric", "unit", "n", "mean", "stderr", "ci95_low", "ci95_high", "min", "p10", "p50", "p90", "p99", "max")}
+	rows := [][]string{append(head, "metric", "unit", "n", "mean", "stderr", "ci95_low", "ci95_high",
+		"min_of_runs", "p10_of_runs", "p50_of_runs", "p90_of_runs", "p99_of_runs", "max_of_runs", "missing")}
 	for _, r := range rs {
 		start := append([]string{r.Experiment.Name, strconv.Itoa(r.Runs()), strconv.FormatUint(r.Seeds[0], 10)}, r.paramCells()...)
 		for _, m := range r.Metrics {
@@ -23,7 +24,7 @@ func (rs Results) WriteCSV(w io.Writer) error {
 			for _, x := range []float64{m.Mean, m.StdErr, m.CI95[0], m.CI95[1], m.Min, m.P10, m.P50, m.P90, m.P99, m.Max} {
 				row = append(row, cell(x))
 			}
-			rows = append(rows, row)
+			rows = append(rows, append(row, strconv.Itoa(m.Missing)))
 		}
 	}
 	return out.WriteAll(rows)

@@ -21,7 +21,7 @@ var whitePaper = &Experiment{
 	},
 	Metrics: []Metric{
 		{Name: "formula", About: "The probability that the attacker catches up, according to the paper's formula."},
-		{Name: "simulated", About: "The share of trials in which the attacker catches up."},
+		{Name: "simulated", share: true, About: "The share of trials in which the attacker catches up."},
 		{Name: "truth", About: "The true probability, when the time needed for z blocks is random too; see double-spend."},
 		{Name: "depth", Unit: "blocks", About: "How deep a payment must be for the probability to fall below risk, according to the paper's formula."},
 		{Name: "true_depth", Unit: "blocks", About: "How deep it must be according to the true probability."},
@@ -69,7 +69,7 @@ var doubleSpend = &Experiment{
 		{Name: "trials", Kind: Integer, Default: 10_000, Min: 1, Max: 10_000_000, About: "How many attacks are tried in one run."},
 	},
 	Metrics: []Metric{
-		{Name: "succeeds", About: "The share of the trials in which the money is spent twice."},
+		{Name: "succeeds", share: true, About: "The share of the trials in which the money is spent twice."},
 		{Name: "computed", About: "The same probability in closed form: a negative binomial number of blocks, followed by a gambler's ruin."},
 		{Name: "poisson", About: "The probability according to the Bitcoin paper; see whitepaper."},
 	},
@@ -100,7 +100,7 @@ var ruin = &Experiment{
 		{Name: "trials", Kind: Integer, Default: 10_000, Min: 1, Max: 10_000_000, About: "How many attacks are tried in one run."},
 	},
 	Metrics: []Metric{
-		{Name: "catches", About: "The share of trials in which the attacker catches up."},
+		{Name: "catches", share: true, About: "The share of trials in which the attacker catches up."},
 		{Name: "computed", About: "The same probability in closed form: (q/p)^z, where p = 1 − q."},
 	},
 	Perform: func(t *Trial) error {

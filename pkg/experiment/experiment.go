@@ -6,6 +6,9 @@
 // Start with [Run] and [Sweep], or use a [Job] for full control. [All] lists the
 // experiments.
 //
+// Each run gives one value of a metric, or none, for example if it stalls. A [Summary] describes
+// those values and counts the runs without one, and [Results.Series] shows both in a chart.
+//
 //	r, err := experiment.Run("retransmit", experiment.Set{"loss": 0.3}, 1000)
 //	fmt.Println(r)               // a table of every metric
 //	fmt.Println(r.Mean("sends")) // 2.04…
@@ -45,6 +48,8 @@ type Experiment struct {
 	// measurements there. An error stops the whole job; see also Must. It should read a
 	// parameter only where it uses it, so that setting an unused one gets a warning.
 	Perform func(*Trial) error
+
+	partitions bool // it has the partitionParams, and Perform sets Trial.latency
 }
 
 // Metric is one thing that a run measures.
@@ -55,6 +60,11 @@ type Metric struct {
 	// Chance is true if each run measures 0 or 1. The mean is then a proportion, and gets a
 	// Wilson interval.
 	Chance bool
+	// Signed is true if the metric can be negative. Otherwise its interval ends at 0, unless a
+	// run measures a negative value.
+	Signed bool
+
+	share bool // it cannot exceed 1
 }
 
 // Own holds the experiments that a program has passed to cli.MainWith, while that runs.

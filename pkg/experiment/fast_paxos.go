@@ -19,7 +19,7 @@ var fastPaxos = &Experiment{
 			About: "How delays vary: exponentially, uniformly from 0 to twice the mean, or not at all."},
 		{Name: "recovery", Kind: Choice, Choices: []string{"coordinated", "timeout"},
 			About: "How a collision is resolved: by the coordinator as soon as it sees it, or by the first acceptor that times out."},
-		{Name: "patience", Unit: "ms", Default: 100, Min: 0.001, Max: hour, About: "An acceptor waits for a decision for between one and two times this long, and then runs a classic round."},
+		Param{Name: "patience", Unit: "ms", Default: 100, Min: 0.001, Max: hour, About: "An acceptor waits for a decision for between one and two times this long, and then runs a classic round."}.following(10),
 	},
 	Metrics: []Metric{
 		{Name: "quorum", Unit: "acceptors", About: "How many acceptors form a fast quorum."},

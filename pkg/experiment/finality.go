@@ -27,7 +27,7 @@ var casperFinality = &Experiment{
 		{Name: "finalises", Chance: true, About: "Whether an honest validator finalised any checkpoint after the genesis block."},
 		{Name: "finality", Unit: "s", About: "The mean time from the start of an epoch until an honest validator first finalises its checkpoint."},
 		{Name: "conflict", Chance: true, About: "Whether two honest validators finalised conflicting checkpoints."},
-		{Name: "convicted", About: "The share of the stake that the honest validators have evidence against."},
+		{Name: "convicted", share: true, About: "The share of the stake that the honest validators have evidence against."},
 		{Name: "innocent", About: "How many honest validators they have evidence against."},
 	},
 	Perform: performFinality,

@@ -27,10 +27,10 @@ var forks = &Experiment{
 		{Name: "depth", Kind: Integer, Unit: "blocks", Default: 2, Min: 1, Max: 1000, About: "How deep a block must be to count as settled; the tip of the chain has depth 1."},
 	}, delaysLike("exponential", 0, 2000)),
 	Metrics: []Metric{
-		{Name: "forked", About: "The share of heights at which there is more than one block."},
-		{Name: "stale", About: "The share of blocks that are not in the chain."},
+		{Name: "forked", share: true, About: "The share of heights at which there is more than one block."},
+		{Name: "stale", share: true, About: "The share of blocks that are not in the chain."},
 		{Name: "growth", About: "How many blocks the chain grows by per interval."},
-		{Name: "threshold", About: "The share of the total hash power above which an attacker who wastes no blocks outruns these miners."},
+		{Name: "threshold", share: true, About: "The share of the total hash power above which an attacker who wastes no blocks outruns these miners."},
 		{Name: "delay", Unit: "s", About: "The mean time from when a block is found until it reaches a node."},
 		{Name: "unsettled", About: "How many blocks a node reverts after counting them as settled, as a share of the chain's length."},
 	},

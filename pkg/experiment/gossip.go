@@ -29,7 +29,7 @@ var gossiping = &Experiment{
 		{Name: "loss", Max: 0.95, About: "With form=messages: the probability that a message is lost."},
 	},
 	Metrics: []Metric{
-		{Name: "residue", About: "The share of sites that never hear the rumour."},
+		{Name: "residue", share: true, About: "The share of sites that never hear the rumour."},
 		{Name: "messages", Unit: "per site", About: "How many times the rumour is sent; calls that do not carry it are not counted."},
 		{Name: "t_ave", Unit: "cycles", About: "The mean time at which a site hears the rumour, over the sites that do."},
 		{Name: "t_last", Unit: "cycles", About: "When the last of those sites hears it."},

@@ -19,7 +19,7 @@ var hotStuff = &Experiment{
 		{Name: "term", Kind: Integer, Unit: "views", Max: 1000, About: "How many views in a row a server leads. 0: one view with basic, eight with chained."},
 		{Name: "delay", Unit: "ms", Default: 10, Min: 0.001, Max: hour, About: "The mean one-way delay of a message, including the client's messages."},
 		lawParam,
-		{Name: "timeout", Unit: "ms", Default: 500, Min: 0.001, Max: hour, About: "How long a server waits before it abandons a view; this doubles after each failed view."},
+		Param{Name: "timeout", Unit: "ms", Default: 500, Min: 0.001, Max: hour, About: "How long a server waits before it abandons a view; this doubles after each failed view."}.following(50),
 		{Name: "commands", Kind: Integer, Default: 10, Min: 2, Max: 1000, About: "How many commands the client sends."},
 	},
 	Metrics: []Metric{

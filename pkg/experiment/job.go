@@ -45,7 +45,7 @@ func (j Job) Check() error {
 }
 
 // Do makes all runs. It checks the job before the first run. If the context
-// ends, the error says how many runs were done and wraps context.Cause.
+// ends, the error is an [*Interrupted], which has the finished runs and wraps context.Cause.
 func (j Job) Do(ctx context.Context) (Results, error) {
 	points, err := j.points()
 	if err != nil {
@@ -108,7 +108,7 @@ func Run(name string, set Set, runs int) (*Result, error) {
 	return results[0], nil
 }
 
-// Sweep is like Run, but repeats the runs for each value of one parameter. Results.Line
+// Sweep is like Run, but repeats the runs for each value of one parameter. Results.Series
 // turns the results into a line for a chart.
 func Sweep(name string, set Set, param string, values []float64, runs int) (Results, error) {
 	e, err := Find(name)
@@ -144,10 +144,19 @@ func (j Job) perform(ctx context.Context, points [][]Value) ([][]float64, error)
 		return rows, nil
 	}
 	ballast := newBallast()
-	done, err := parallel.Each(ctx, j.Workers, total, j.Progress, func(i int) error { return j.run(points, i, rows[i]) })
+	made := make([]bool, total)
+	done, err := parallel.Each(ctx, j.Workers, total, j.Progress, func(i int) error {
+		made[i] = true
+		return j.run(points, i, rows[i])
+	})
 	runtime.KeepAlive(ballast)
 	if err == nil && done < total {
-		err = fmt.Errorf("stopped after %d of %d runs: %w", done, total, context.Cause(ctx))
+		for i := range rows {
+			if !made[i] {
+				rows[i] = nil
+			}
+		}
+		err = &Interrupted{Done: done, job: j, rows: rows, cause: context.Cause(ctx)}
 	}
 	if err != nil {
 		return nil, err

@@ -46,15 +46,16 @@ func (s Summary) MarshalJSON() ([]byte, error) {
 	var o object
 	o.add("unit", s.Unit)
 	o.add("n", s.N)
+	o.add("missing", s.Missing)
 	o.add("mean", stats.Number(s.Mean))
 	o.add("stderr", stats.Number(s.StdErr))
 	o.add("ci95", [2]stats.Number{stats.Number(s.CI95[0]), stats.Number(s.CI95[1])})
-	o.add("min", stats.Number(s.Min))
-	o.add("p10", stats.Number(s.P10))
-	o.add("p50", stats.Number(s.P50))
-	o.add("p90", stats.Number(s.P90))
-	o.add("p99", stats.Number(s.P99))
-	o.add("max", stats.Number(s.Max))
+	o.add("min_of_runs", stats.Number(s.Min))
+	o.add("p10_of_runs", stats.Number(s.P10))
+	o.add("p50_of_runs", stats.Number(s.P50))
+	o.add("p90_of_runs", stats.Number(s.P90))
+	o.add("p99_of_runs", stats.Number(s.P99))
+	o.add("max_of_runs", stats.Number(s.Max))
 	return o.MarshalJSON()
 }
 

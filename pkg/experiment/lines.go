@@ -60,8 +60,12 @@ func newLineFormat(e *Experiment, values []Value) (lineFormat, error) {
 func (f lineFormat) line(seed uint64, row []float64) []byte {
 	line := append(strconv.AppendUint([]byte(f.beforeSeed), seed, 10), f.afterSeed...)
 	var infinite []byte
+	start := len(line)
 	for i, x := range row {
-		if i > 0 {
+		if !isRecorded(x) {
+			continue
+		}
+		if len(line) > start {
 			line = append(line, ',')
 		}
 		line = append(append(line, f.metrics[i]...), Must(stats.Number(x).MarshalJSON())...)
@@ -91,6 +95,12 @@ type runLine struct {
 	Code       string              `json:"code"` // in a finished file, which has no Job
 }
 
+// unrecorded is the NaN that stands for a metric that a stored run lacks altogether. Unlike any
+// other NaN, it does not mean that the run ended without a value.
+const unrecorded = 0x7ff8_0000_0000_0bad
+
+func isRecorded(x float64) bool { return math.Float64bits(x) != unrecorded }
+
 // row returns the measurements in the order of the experiment's metrics.
 func (l runLine) row(e *Experiment) []float64 {
 	row := make([]float64, len(e.Metrics))
@@ -98,8 +108,10 @@ func (l runLine) row(e *Experiment) []float64 {
 		row[i] = math.NaN()
 		if sign := l.Infinite[metric.Name]; sign != 0 {
 			row[i] = math.Inf(sign)
-		} else if x := l.Metrics[metric.Name]; x != nil {
+		} else if x, recorded := l.Metrics[metric.Name]; x != nil {
 			row[i] = *x
+		} else if !recorded {
+			row[i] = math.Float64frombits(unrecorded)
 		}
 	}
 	return row

@@ -10,13 +10,13 @@ var logicalClocks = &Experiment{
 	Params: graphParams,
 	Metrics: []Metric{
 		{Name: "pairs", Unit: "pairs", About: "How many pairs of events there are."},
-		{Name: "concurrent", About: "The share of pairs in which neither event happened before the other."},
+		{Name: "concurrent", share: true, About: "The share of pairs in which neither event happened before the other."},
 		{Name: "lamport_violations", Unit: "pairs", About: "How many pairs there are in which e happened before f but C(e) is not less than C(f)."},
 		{Name: "vector_violations", Unit: "pairs", About: "How many pairs break the rule that VC(e) < VC(f) if and only if e happened before f."},
 		{Name: "clock_violations", Unit: "pairs", About: "How many pairs there are in which e happened before f but does not have an earlier time on the physical clocks."},
 		{Name: "total_violations", Unit: "pairs", About: "How many pairs are left unordered, or put in the wrong order, by sorting on (Lamport timestamp, process)."},
-		{Name: "lamport_ordered", About: "The share of concurrent pairs whose Lamport timestamps differ, as if one event had come first."},
-		{Name: "ties", About: "The share of concurrent pairs with equal Lamport timestamps, which can only be ordered by breaking the tie by process."},
+		{Name: "lamport_ordered", share: true, About: "The share of concurrent pairs whose Lamport timestamps differ, as if one event had come first."},
+		{Name: "ties", share: true, About: "The share of concurrent pairs with equal Lamport timestamps, which can only be ordered by breaking the tie by process."},
 	},
 	Perform: performLogicalClocks,
 }

@@ -23,9 +23,9 @@ var lyingServers = &Experiment{
 		{Name: "delay", Unit: "ms", Default: 5, Min: .001, Max: hour, About: "The mean message delay; half of it is fixed and the rest is exponentially distributed."},
 	},
 	Metrics: []Metric{
-		{Name: "believed", About: "The share of reads in which the client accepted a false answer."},
-		{Name: "spoilt", About: "The share of honest servers whose own copy is wrong at the end."},
-		{Name: "stalled", Chance: true, About: "Whether the client was left without an answer for ten seconds."},
+		{Name: "believed", share: true, About: "The share of reads in which the client accepted a false answer."},
+		{Name: "spoilt", share: true, About: "The share of honest servers whose own copy is wrong at the end."},
+		{Name: "stalled", Chance: true, About: "Whether the client was left without an answer for ten seconds, or for 2000 delays if that is longer."},
 		{Name: "harmed", Chance: true, About: "Whether the client accepted a false answer or was left without an answer."},
 	},
 	Perform: performLyingServers,
@@ -85,7 +85,7 @@ func (l *lyingRun) watch(w *sim.World) (reads, deceived int) {
 				}
 			}
 		}
-		return reads == l.Int("reads") || w.Now() > last+hope
+		return reads == l.Int("reads") || w.Now() > last+max(hope, 2000*l.Time("delay"))
 	}).Err)
 	return reads, deceived
 }

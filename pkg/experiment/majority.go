@@ -20,8 +20,8 @@ var majority = &Experiment{
 		{Name: "trials", Kind: Integer, Default: 100, Min: 1, Max: 100_000, About: "How many trials one run makes."},
 	},
 	Metrics: []Metric{
-		{Name: "available", About: "The share of trials in which both operations were answered."},
-		{Name: "up", About: "The share of the servers that were up."},
+		{Name: "available", share: true, About: "The share of trials in which both operations were answered."},
+		{Name: "up", share: true, About: "The share of the servers that were up."},
 		{Name: "quorum", Unit: "servers", About: "How many servers an operation needs."},
 	},
 	Perform: performMajority,

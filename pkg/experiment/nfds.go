@@ -21,8 +21,8 @@ var nfds = &Experiment{
 	Metrics: []Metric{
 		{Name: "recurrence", Unit: "s", About: "The time from the start of one mistake to the start of the next, T_MR."},
 		{Name: "duration", Unit: "s", About: "How long a mistake lasts, T_M."},
-		{Name: "accuracy", About: "The share of the time during which the detector is right, P_A."},
-		{Name: "wrong", About: "The share of the time during which it is wrong, 1 − P_A."},
+		{Name: "accuracy", share: true, About: "The share of the time during which the detector is right, P_A."},
+		{Name: "wrong", share: true, About: "The share of the time during which it is wrong, 1 − P_A."},
 		{Name: "mistakes", About: "How many times the detector starts to suspect the process while it is up."},
 		{Name: "detection", Unit: "s", About: "The time from the crash, which happens at a random moment, until the process is suspected permanently, T_D."},
 	},

@@ -24,7 +24,7 @@ var ntp = &Experiment{
 	),
 	Metrics: []Metric{
 		{Name: "error", Unit: "ms", About: "The mean absolute error of the estimates."},
-		{Name: "bias", Unit: "ms", About: "The mean signed error: the part that no number of samples can remove."},
+		{Name: "bias", Unit: "ms", Signed: true, About: "The mean signed error: the part that no number of samples can remove."},
 		{Name: "max_error", Unit: "ms", About: "The largest error of an estimate."},
 		{Name: "delay", Unit: "ms", About: "The mean round-trip delay of the exchanges that the client uses."},
 	},

@@ -21,6 +21,8 @@ const (
 	Number Kind = iota
 	Integer
 	Choice
+	// Table is a square table of delays in ms, such as 1,40/40,1 for two rows, or none, which is its default.
+	Table
 )
 
 // Param is one parameter of an experiment.
@@ -37,10 +39,23 @@ type Param struct {
 	Min, Max float64
 	Choices  []string
 	About    string // a one-sentence description
+
+	// follow, if set, computes the default from the other parameters, and rule says how. It sees
+	// another computed default only if that parameter comes earlier.
+	follow func(*Trial) time.Duration
+	rule   string
+}
+
+// following returns the parameter with a default that is at least so many times the parameter delay.
+func (p Param) following(delays time.Duration) Param {
+	least := time.Duration(p.Default * float64(units[p.Unit]))
+	p.follow = func(t *Trial) time.Duration { return max(least, delays*t.Time("delay")) }
+	p.rule = fmt.Sprintf("%v, or %d delays if longer", p.Default, delays)
+	return p
 }
 
 // Value is a parameter's value. A Number or Integer parameter uses the field Number, in
-// the parameter's unit. A Choice uses the field Text.
+// the parameter's unit. A Choice or Table uses the field Text.
 type Value struct {
 	Number float64
 	Text   string
@@ -66,6 +81,13 @@ var units = map[string]time.Duration{
 func (p Param) Parse(text string) (Value, error) {
 	if p.Kind == Choice {
 		return p.check(Value{Text: text})
+	}
+	if p.Kind == Table {
+		table, err := parseRegions(text)
+		if err != nil {
+			return Value{}, fmt.Errorf("%s is %s, not %q: %w", p.Name, p.Range(), text, err)
+		}
+		return Value{Text: table.String()}, nil
 	}
 	x, err := strconv.ParseFloat(text, 64)
 	if unit, timed := units[p.Unit]; err != nil && timed {
@@ -105,7 +127,7 @@ func (p Param) of(v any) (Value, error) {
 }
 
 func (p Param) number(x float64) (Value, error) {
-	if p.Kind == Choice {
+	if p.Kind == Choice || p.Kind == Table {
 		return Value{}, fmt.Errorf("%s is %s, not %g", p.Name, p.Range(), x)
 	}
 	return p.check(Value{Number: x})
@@ -135,6 +157,9 @@ func (p Param) Range() string {
 	if p.Kind == Choice {
 		return "one of " + strings.Join(p.Choices, ", ")
 	}
+	if p.Kind == Table {
+		return "a table of ms, such as 1,40/40,1"
+	}
 	noun := "a number"
 	if p.Kind == Integer {
 		noun = "a whole number"
@@ -150,6 +175,10 @@ func (p Param) DefaultText() string {
 	switch {
 	case p.Kind == Choice:
 		return p.Choices[0]
+	case p.Kind == Table:
+		return noRegions
+	case p.follow != nil:
+		return p.rule
 	case p.Same != "":
 		return "same as " + p.Same
 	}
@@ -197,12 +226,40 @@ func (e *Experiment) Resolve(set Set) ([]Value, error) {
 			values[i] = e.fallback(p, values[:i])
 		}
 	}
+	for i, p := range e.Params {
+		if !given[i] && p.follow != nil {
+			var err error
+			if values[i], err = e.followed(p, values); err != nil {
+				return nil, fmt.Errorf("%s: %w", e.Name, err)
+			}
+		}
+	}
 	return values, nil
 }
 
+// followed computes the default of a parameter that follows others, within its range.
+func (e *Experiment) followed(p Param, values []Value) (v Value, err error) {
+	err = attempt(func() error {
+		d := p.follow(&Trial{experiment: e, values: values})
+		v.Number = min(max(float64(d)/float64(units[p.Unit]), p.Min), p.Max)
+		return nil
+	})
+	return v, err
+}
+
+// follows reports whether parameter i has the value that it would take from the others.
+func (e *Experiment) follows(i int, values []Value) bool {
+	p := e.Params[i]
+	if p.follow == nil {
+		return p.Same != "" && values[i] == e.fallback(p, values[:i])
+	}
+	v, err := e.followed(p, values)
+	return err == nil && v == values[i]
+}
+
 func (e *Experiment) fallback(p Param, earlier []Value) Value {
-	if p.Kind == Choice {
-		return Value{Text: p.Choices[0]}
+	if p.Kind == Choice || p.Kind == Table {
+		return Value{Text: p.DefaultText()}
 	}
 	for i, v := range earlier {
 		if e.Params[i].Name == p.Same {

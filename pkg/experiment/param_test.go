@@ -103,7 +103,7 @@ func TestDeclarationsAreSound(t *testing.T) {
 			t.Errorf("%s: %v", e.Name, err)
 		}
 		for _, p := range e.Params {
-			if _, err := p.Parse(p.DefaultText()); p.Same == "" && err != nil {
+			if _, err := p.Parse(p.DefaultText()); p.Same == "" && p.follow == nil && err != nil {
 				t.Errorf("%s: the default of %s is out of its range: %v", e.Name, p.Name, err)
 			}
 			if p.About == "" {

@@ -20,7 +20,7 @@ var phi = &Experiment{
 		{Name: "beats", Kind: Integer, Default: 10_000, Min: 3, Max: 1_000_000, About: "How many heartbeats there are before the crash."},
 	},
 	Metrics: []Metric{
-		{Name: "suspected", Unit: "of the gaps", About: "The share of gaps in which φ exceeded the threshold although the process was up."},
+		{Name: "suspected", Unit: "of the gaps", share: true, About: "The share of gaps in which φ exceeded the threshold although the process was up."},
 		{Name: "deadline", Unit: "ms", About: "How long after the last heartbeat φ reached the threshold."},
 		{Name: "detection", Unit: "ms", About: "The time from the crash, which happens at a random moment in a gap, until the process is suspected."},
 	},

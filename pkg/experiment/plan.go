@@ -18,6 +18,8 @@ type plan struct {
 	Sweep []planAxis  `json:"sweep,omitempty"`
 	Shard shard.Shard `json:"shard,omitzero"`
 	Code  string      `json:"code,omitempty"`
+	// Derived has each point's value of the parameters whose defaults were computed from others.
+	Derived map[string][]float64 `json:"derived,omitempty"`
 
 	source string    // the file that it was read from
 	points [][]Value // set by resolve
@@ -38,20 +40,52 @@ func newPlan(j Job, points [][]Value, s shard.Shard, code string) *plan {
 		param := j.Experiment.Params[Must(j.Experiment.param(axis.Param))]
 		p.Sweep = append(p.Sweep, planAxis{axis.Param, convert.All(axis.Values, func(v any) any { return Must(param.of(v)) })})
 	}
+	p.Derived = map[string][]float64{}
+	for i, param := range j.Experiment.Params {
+		if param.follow != nil && !p.gives(param.Name) {
+			p.Derived[param.Name] = convert.All(points, func(values []Value) float64 { return values[i].Number })
+		}
+	}
 	return p
+}
+
+// gives reports whether the job sets or sweeps a parameter.
+func (p *plan) gives(param string) bool {
+	_, set := p.Set[param]
+	return set || slices.ContainsFunc(p.Sweep, func(a planAxis) bool { return a.Param == param })
 }
 
 func (p *plan) job(e *Experiment) Job {
 	return Job{Experiment: e, Set: p.Set, Runs: p.Runs, Seed: p.Seed, Axes: convert.All(p.Sweep, func(a planAxis) Axis { return Axis(a) })}
 }
 
-// resolve checks a plan that was read, and computes its points.
-func (p *plan) resolve(e *Experiment) (err error) {
+// resolve checks a plan that was read, and computes its points. Defaults may have changed since
+// it was written, so they come from the plan and from the values of one of its runs.
+func (p *plan) resolve(e *Experiment, run []Value) (err error) {
 	if p.Runs < 1 {
 		return fmt.Errorf("its job has %d runs", p.Runs)
 	}
-	p.points, err = p.job(e).points()
-	return err
+	if p.Set == nil {
+		p.Set = Set{}
+	}
+	for i, param := range e.Params {
+		if param.Same == "" && !p.gives(param.Name) {
+			p.Set[param.Name] = run[i]
+		}
+	}
+	if p.points, err = p.job(e).points(); err != nil {
+		return err
+	}
+	for i, param := range e.Params {
+		derived := p.Derived[param.Name]
+		if derived != nil && len(derived) != len(p.points) {
+			return fmt.Errorf("its job has %d points, but %d values of %s", len(p.points), len(derived), param.Name)
+		}
+		for point, x := range derived {
+			p.points[point][i] = Value{Number: x}
+		}
+	}
+	return nil
 }
 
 func (p *plan) total() int { return len(p.points) * p.Runs }

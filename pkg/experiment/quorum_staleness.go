@@ -29,7 +29,7 @@ var quorumStaleness = &Experiment{
 		{Name: "trials", Kind: Integer, Default: 100, Min: 1, Max: 100_000, About: "How many keys are written and read in one run."},
 	},
 	Metrics: []Metric{
-		{Name: "within_k", About: "The share of reads that return one of the k latest versions; with k = 1, the latest."},
+		{Name: "within_k", share: true, About: "The share of reads that return one of the k latest versions; with k = 1, the latest."},
 		{Name: "behind", Unit: "versions", About: "How many versions a read is behind the latest, on average; at most k."},
 		{Name: "write_latency", Unit: "ms", About: "The time that a write takes, on average."},
 		{Name: "read_latency", Unit: "ms", About: "The time that a read takes, on average."},

@@ -16,7 +16,7 @@ var redundancy = &Experiment{
 		{Name: "messages", Kind: Integer, Default: 100, Min: 1, Max: 100_000, About: "How many messages are sent in one run."},
 	},
 	Metrics: []Metric{
-		{Name: "delivered", About: "The share of messages for which at least one copy arrives."},
+		{Name: "delivered", share: true, About: "The share of messages for which at least one copy arrives."},
 		{Name: "surplus", Unit: "per message", About: "How many copies arrive after the first."},
 	},
 	Perform: performRedundancy,

@@ -1,6 +1,7 @@
 package experiment
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -54,8 +55,15 @@ func (r *Result) Runs() int { return len(r.Seeds) }
 // the names that exist.
 func (r *Result) Metric(name string) Summary { return r.Metrics[r.index(name)] }
 
-// Mean returns the mean of a metric over all runs.
-func (r *Result) Mean(name string) float64 { return r.Metric(name).Mean }
+// Mean returns the mean of a metric over the runs that have a value, or NaN if none has. If only
+// some have, it says so on standard error, whereas [Result.Metric] leaves that to the caller.
+func (r *Result) Mean(name string) float64 {
+	m := r.Metric(name)
+	if m.Missing > 0 && m.N > 0 {
+		warnOnce(fmt.Sprintf("warning: the mean of %s in %s leaves out the %d of %d runs that have no value", name, r.Experiment.Name, m.Missing, r.Runs()))
+	}
+	return m.Mean
+}
 
 // Samples returns a metric's value in each run, in the order of the seeds. The value is
 // NaN for a run that did not measure it. Do not modify the slice.
@@ -96,16 +104,29 @@ func (r *Result) String() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s: %s\n%d runs, seeds %s\n\n", r.Experiment.Name, r.settings(), r.Runs(), shard.Seeds(r.Seeds))
 	w := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(w, "metric\tmean\t95 % interval\tmin\tp10\tp50\tp90\tp99\tmax\tunit")
+	fmt.Fprintln(w, "metric\truns\tmean\t95 % interval\tmin of runs\tp10 of runs\tp50 of runs\tp90 of runs\tp99 of runs\tmax of runs\tunit")
 	for _, m := range r.Metrics {
-		fmt.Fprintf(w, "%s\t%s\t%s", m.Name, show(m.Mean), Interval(m.CI95))
+		fmt.Fprintf(w, "%s\t%s\t%s\t%s", m.Name, cmp.Or(r.counted(m), fmt.Sprint(m.N)), show(m.Mean), Interval(m.CI95))
 		for _, x := range []float64{m.Min, m.P10, m.P50, m.P90, m.P99, m.Max} {
 			fmt.Fprintf(w, "\t%s", show(x))
 		}
 		fmt.Fprintf(w, "\t%s\n", m.Unit)
 	}
 	w.Flush()
-	return b.String()
+	return b.String() + "\nEach run gives at most one value of a metric. The columns describe those values, not single requests.\n"
+}
+
+// counted says how many runs a summary stands for. It returns "" if those are all runs.
+func (r *Result) counted(m Summary) string {
+	switch recorded := m.N + m.Missing; {
+	case m.N == r.Runs():
+		return ""
+	case recorded == 0:
+		return "not recorded"
+	case recorded < r.Runs():
+		return fmt.Sprintf("%d of %d recorded", m.N, recorded)
+	}
+	return fmt.Sprintf("%d of %d", m.N, r.Runs())
 }
 
 func (r *Result) settings() string { return r.Experiment.settings(r.Values) }
@@ -138,33 +159,8 @@ func show(x float64) string {
 // Results holds one Result for each point of a sweep, in order.
 type Results []*Result
 
-// Line holds a metric as a function of a parameter, ready for a chart.
-type Line struct {
-	X, Mean, Low, High []float64 // Low and High bound the 95 % interval
-}
-
-// Len returns the number of points. With XY, it makes a Line a plotter.XYer of gonum/plot.
-func (l Line) Len() int { return len(l.X) }
-
-// XY returns the parameter and the mean at the point with index i.
-func (l Line) XY(i int) (x, y float64) { return l.X[i], l.Mean[i] }
-
-// Line gives a metric's mean and interval at each point, against a numeric
-// parameter. It panics on an unknown name, listing the names that exist.
-func (rs Results) Line(param, metric string) Line {
-	var l Line
-	for _, r := range rs {
-		m := r.Metric(metric)
-		l.X = append(l.X, r.Param(param).Number)
-		l.Mean = append(l.Mean, m.Mean)
-		l.Low = append(l.Low, m.CI95[0])
-		l.High = append(l.High, m.CI95[1])
-	}
-	return l
-}
-
 // String formats the means as a table, with a line for each point and a column for each
-// metric.
+// metric. A mean that stands for only some of the runs is followed by their number.
 func (rs Results) String() string {
 	if len(rs) == 0 {
 		return ""
@@ -184,7 +180,11 @@ func (rs Results) String() string {
 			fmt.Fprintf(w, "%v\t", r.Values[i])
 		}
 		for _, m := range r.Metrics {
-			fmt.Fprintf(w, "%s\t%s\t", show(m.Mean), Interval(m.CI95))
+			mean := show(m.Mean)
+			if counted := r.counted(m); counted != "" {
+				mean += " (" + counted + ")"
+			}
+			fmt.Fprintf(w, "%s\t%s\t", mean, Interval(m.CI95))
 		}
 		fmt.Fprintln(w)
 	}
@@ -213,34 +213,38 @@ func (rs Results) varied() []int {
 	return at
 }
 
-// Summary describes one metric over all runs of a Result. If no run measured the metric,
-// all statistics are NaN. If only one did, the standard error and Student's interval are
-// NaN.
+// Summary describes the values of one metric in the runs of a Result, at most one for each run.
+// If no run has a value, all statistics are NaN. If only one has, the standard error and
+// Student's interval are NaN.
 type Summary struct {
 	Name, Unit string
-	// N is how many runs measured the metric.
-	N int
+	// N is how many runs have a value, and Missing is how many ended without one. Any other runs
+	// were read from a file that is older than the metric, and did not record it.
+	N, Missing int
 	// Mean is the average, StdErr its standard error, and CI95 its 95 % confidence
-	// interval: Student's, or Wilson's if Metric.Chance is set.
+	// interval: Student's, or Wilson's if Metric.Chance is set. It leaves out impossible values;
+	// see Metric.Signed.
 	Mean, StdErr float64
 	CI95         [2]float64
-	// Min, P10, P50, P90, P99 and Max are quantiles by the nearest-rank method. Each is the
-	// smallest measured value that is at least as large as the given share of all values.
+	// Min, P10, P50, P90, P99 and Max are quantiles of the runs' values, by the nearest-rank
+	// method. If a run's value is a mean over requests, they say nothing about single requests.
 	Min, P10, P50, P90, P99, Max float64
 }
 
 // summarize takes the values of a metric in the order of seeds.
 func summarize(m Metric, values []float64) Summary {
-	sorted := make([]float64, 0, len(values))
+	sorted, missing := make([]float64, 0, len(values)), 0
 	for _, v := range values {
 		if !math.IsNaN(v) {
 			sorted = append(sorted, v)
+		} else if isRecorded(v) {
+			missing++
 		}
 	}
 	slices.Sort(sorted)
 	nan, n := math.NaN(), len(sorted)
 	s := Summary{
-		Name: m.Name, Unit: m.Unit, N: n, Mean: nan, StdErr: nan, CI95: [2]float64{nan, nan},
+		Name: m.Name, Unit: m.Unit, N: n, Missing: missing, Mean: nan, StdErr: nan, CI95: [2]float64{nan, nan},
 		Min: nan, P10: nan, P50: nan, P90: nan, P99: nan, Max: nan,
 	}
 	if n == 0 {
@@ -257,6 +261,12 @@ func summarize(m Metric, values []float64) Summary {
 	if n > 1 {
 		s.StdErr = math.Sqrt(variance) / math.Sqrt(float64(n))
 		s.CI95 = student(s.Mean, s.StdErr, n)
+	}
+	if !m.Signed && s.Min >= 0 {
+		s.CI95[0] = max(s.CI95[0], 0)
+	}
+	if m.share && s.Max <= 1 {
+		s.CI95[1] = min(s.CI95[1], 1)
 	}
 	if m.Chance {
 		s.CI95[0], s.CI95[1] = stats.Wilson(s.Mean, n)

@@ -14,7 +14,7 @@ var retransmit = &Experiment{
 	Params: []Param{
 		{Name: "loss", Default: 0.1, Max: 0.95, About: "The probability that a request is lost."},
 		{Name: "ack_loss", Same: "loss", Max: 0.95, About: "The probability that an acknowledgement is lost."},
-		{Name: "timeout", Unit: "ms", Default: 100, Min: 1, Max: 60_000, About: "How long the client waits before it resends."},
+		Param{Name: "timeout", Unit: "ms", Default: 100, Min: 1, Max: 60_000, About: "How long the client waits before it resends."}.following(10),
 		{Name: "delay", Unit: "ms", Default: 10, Max: 10_000, About: "The one-way delay of the link."},
 		{Name: "operations", Kind: Integer, Default: 100, Min: 1, Max: 100_000, About: "How many different requests the client makes in one run."},
 		{Name: "table", Kind: Choice, Choices: []string{"none", "memory", "disk"},

@@ -16,10 +16,10 @@ var selfish = &Experiment{
 		{Name: "blocks", Kind: Integer, Default: 100_000, Min: 1, Max: 100_000_000, About: "How many blocks are found in one run, stale ones included."},
 	},
 	Metrics: []Metric{
-		{Name: "share", About: "The pool's share of the blocks in the chain."},
-		{Name: "gain", About: "That share minus the pool's share of the hash power: what it gains by selfish mining, once the difficulty has adjusted."},
+		{Name: "share", share: true, About: "The pool's share of the blocks in the chain."},
+		{Name: "gain", Signed: true, About: "That share minus the pool's share of the hash power: what it gains by selfish mining, once the difficulty has adjusted."},
 		{Name: "computed", About: "The pool's share according to equation 8 of the paper."},
-		{Name: "threshold", About: "The share of the hash power above which that gain is positive: (1−γ)/(3−2γ)."},
+		{Name: "threshold", share: true, About: "The share of the hash power above which that gain is positive: (1−γ)/(3−2γ)."},
 	},
 	Perform: func(t *Trial) error {
 		pool := nakamoto.Pool{Alpha: t.Number("alpha"), Gamma: t.Number("gamma")}

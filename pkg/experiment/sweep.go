@@ -18,7 +18,7 @@ type Axis struct {
 const mostPoints = 100_000
 
 // ParseAxis parses a sweep, which is either a range (name=from:to:step, including both
-// ends) or a list (name=value,value,…).
+// ends) or a list (name=value,value,…). Semicolons separate the values of a Table.
 func (e *Experiment) ParseAxis(text string) (Axis, error) {
 	name, list, ok := strings.Cut(text, "=")
 	name = strings.TrimSpace(name)
@@ -30,11 +30,14 @@ func (e *Experiment) ParseAxis(text string) (Axis, error) {
 		return Axis{}, err
 	}
 	p := e.Params[i]
-	if p.Kind != Choice && strings.Contains(list, ":") {
+	separator := ","
+	if p.Kind == Table {
+		separator = ";"
+	} else if p.Kind != Choice && strings.Contains(list, ":") {
 		return p.parseRange(list)
 	}
 	axis := Axis{Param: name}
-	for part := range strings.SplitSeq(list, ",") {
+	for part := range strings.SplitSeq(list, separator) {
 		v, err := p.Parse(strings.TrimSpace(part))
 		if err != nil {
 			return Axis{}, fmt.Errorf("%s: %w", e.Name, err)

@@ -19,7 +19,7 @@ func traitorParams(faulty, attack, timeout string, attacks []string) []Param {
 		{Name: "quorum", Kind: Integer, Unit: "servers", Max: 100, About: "How many servers must agree. 0: enough for any two quorums to share an honest server, which is 2f + 1 out of 3f + 1."},
 		{Name: "delay", Unit: "ms", Default: 10, Min: 0.001, Max: hour, About: "The mean one-way delay of a message, including the clients' messages."},
 		lawParam,
-		{Name: "timeout", Unit: "ms", Default: 500, Min: 0.001, Max: hour, About: timeout},
+		Param{Name: "timeout", Unit: "ms", Default: 500, Min: 0.001, Max: hour, About: timeout}.following(50),
 		{Name: "clients", Kind: Integer, Default: 1, Min: 1, Max: 100, About: "How many clients there are."},
 		{Name: "commands", Kind: Integer, Default: 10, Min: 2, Max: 1000, About: "How many commands each client sends."},
 	}
@@ -27,7 +27,7 @@ func traitorParams(faulty, attack, timeout string, attacks []string) []Param {
 
 // traitorMetrics are what amongTraitors measures, and convicted.
 var traitorMetrics = []Metric{
-	{Name: "latency", Unit: "ms", About: "The mean time from a request to its answer, not counting each client's first command."},
+	{Name: "latency", Unit: "ms", About: "The mean time from a request to its answer, not counting each client's first command. A run that stalls has no value."},
 	{Name: "delays", Unit: "one-way delays", About: "The same time as a multiple of the delay."},
 	{Name: "stalled", Chance: true, About: "Whether 100 timeouts passed without an answer."},
 	{Name: "fork", Chance: true, About: "Whether two honest servers committed different commands at the same log position."},
@@ -51,7 +51,9 @@ func amongTraitors(t *Trial, server func(sim.ID) sim.Node) *sim.World {
 	must(w.Run(20 * t.Time("delay")).Err) // for what is still under way
 	t.MeasureIf("stalled", !answered)
 	t.MeasureIf("fork", forked(w, faulty))
-	measureLatency(t, w)
+	if answered {
+		measureLatency(t, w)
+	}
 	return w
 }
 

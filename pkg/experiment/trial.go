@@ -24,6 +24,7 @@ type Trial struct {
 	measured   []float64
 	record     sim.Recording
 	world      *sim.World
+	latency    *latencyRun // only in consensus-latency
 }
 
 // newTrial makes a trial that measures into the given row, a value per metric.
@@ -55,7 +56,7 @@ func (t *Trial) Number(name string) float64 {
 // Int returns the value of a parameter of the kind Integer.
 func (t *Trial) Int(name string) int { return int(t.Number(name)) }
 
-// Choice returns the value of a parameter of the kind Choice.
+// Choice returns the value of a parameter of the kind Choice, or the text of a Table.
 func (t *Trial) Choice(name string) string {
 	_, v := t.value(name)
 	return v.Text
@@ -78,8 +79,8 @@ func (t *Trial) Time(name string) time.Duration {
 	return time.Duration(math.Round(v.Number * float64(unit)))
 }
 
-// Measure records a metric's value for this run. If a run records nothing or NaN, it is
-// left out of that metric's statistics.
+// Measure records a metric's value for this run. If a run records nothing or NaN, it has
+// no value: tables and charts count it as such, and the metric's statistics leave it out.
 func (t *Trial) Measure(name string, x float64) {
 	i, err := t.experiment.metric(name)
 	if err != nil {
@@ -129,8 +130,8 @@ func must(err error) {
 	}
 }
 
-// perform makes the run. An error in it, returned or thrown, names the seed.
-func (t *Trial) perform() (err error) {
+// attempt calls do, and returns a panic as an error.
+func attempt(do func() error) (err error) {
 	defer func() {
 		switch r := recover().(type) {
 		case nil:
@@ -141,16 +142,24 @@ func (t *Trial) perform() (err error) {
 		default:
 			err = fmt.Errorf("panic: %v%s", r, lines.PanicPlace())
 		}
-		if err != nil {
-			err = fmt.Errorf("%s, seed %d: %w", t.experiment.Name, t.Seed, err)
-		}
 	}()
-	if err := t.experiment.Perform(t); err != nil || t.world == nil {
-		return err
-	}
-	// Perform may have overlooked that a node has panicked. This takes no further step.
-	if stop := t.world.RunUntil(func(*sim.World) bool { return true }); stop.Why == sim.Failed {
-		return stop.Err
+	return do()
+}
+
+// perform makes the run. An error in it, returned or thrown, names the seed.
+func (t *Trial) perform() error {
+	err := attempt(func() error {
+		if err := t.experiment.Perform(t); err != nil || t.world == nil {
+			return err
+		}
+		// Perform may have overlooked that a node has panicked. This takes no further step.
+		if stop := t.world.RunUntil(func(*sim.World) bool { return true }); stop.Why == sim.Failed {
+			return stop.Err
+		}
+		return nil
+	})
+	if err != nil {
+		return fmt.Errorf("%s, seed %d: %w", t.experiment.Name, t.Seed, err)
 	}
 	return nil
 }
