@@ -95,7 +95,7 @@ func (r ConsensusResult) Throughput(window time.Duration) chart.Series {
 }
 
 // Timeline repeats the first run of a result of consensus-latency, and draws its throughput over time with
-// the partition shaded. It returns nil if the runs have no partition.
+// the partition shaded and a note below. It returns nil if the runs have no partition.
 func (r *Result) Timeline(note string) (*chart.Picture, error) {
 	e := r.Experiment
 	if !e.partitions || r.Param("partition").Number == 0 {
@@ -119,5 +119,7 @@ func (r *Result) Timeline(note string) (*chart.Picture, error) {
 		spec.Title += fmt.Sprintf("; %.0f of %d runs stalled", stalled.Mean*float64(stalled.N), stalled.N)
 	}
 	run := t.latency.result
-	return chart.Lines(spec, run.Throughput(max(length/10, run.Elapsed/1000))), nil
+	series := run.Throughput(max(length/10, run.Elapsed/1000))
+	spec.Y.Max = 1.1 * cmp.Or(slices.Max(series.Y), 1) // so that the axis starts at 0
+	return chart.Lines(spec, series), nil
 }

@@ -74,13 +74,15 @@ func TestConsensusTracesTheRunThatItMeasures(t *testing.T) {
 
 func TestConsensusNamesTheWrongField(t *testing.T) {
 	for field, change := range map[string]func(*experiment.Consensus){
-		"Algorithm":    func(c *experiment.Consensus) { c.Algorithm = "" },
-		"Servers":      func(c *experiment.Consensus) { c.Servers = 0 },
-		"Delay":        func(c *experiment.Consensus) { c.Delay = sim.Constant(50) },
-		"Loss":         func(c *experiment.Consensus) { c.Loss = 20 },
-		"Crashed":      func(c *experiment.Consensus) { c.Crashed = 4 },
-		"Equivocating": func(c *experiment.Consensus) { c.Crashed, c.Equivocating = 1, 1 },
-		"BlockTime":    func(c *experiment.Consensus) { c.BlockTime = -time.Second },
+		"Algorithm":     func(c *experiment.Consensus) { c.Algorithm = "" },
+		"Servers":       func(c *experiment.Consensus) { c.Servers = 0 },
+		"Delay":         func(c *experiment.Consensus) { c.Delay = sim.Constant(50) },
+		"Loss":          func(c *experiment.Consensus) { c.Loss = 20 },
+		"Crashed":       func(c *experiment.Consensus) { c.Crashed = 4 },
+		"Equivocating":  func(c *experiment.Consensus) { c.Crashed, c.Equivocating = 1, 1 },
+		"Regions":       func(c *experiment.Consensus) { c.Regions = [][]time.Duration{{1, 2}} },
+		"Partition.For": func(c *experiment.Consensus) { c.Partition.Servers = 1 },
+		"BlockTime":     func(c *experiment.Consensus) { c.BlockTime = -time.Second },
 	} {
 		c := fourServers(experiment.Raft)
 		change(&c)

@@ -6,6 +6,7 @@ import (
 	"math"
 	"runtime"
 	"strings"
+	"sync/atomic"
 
 	"github.com/faultline-go/faultline/pkg/internal/system/parallel"
 )
@@ -46,6 +47,7 @@ func (j Job) Check() error {
 
 // Do makes all runs. It checks the job before the first run. If the context
 // ends, the error is an [*Interrupted], which has the finished runs and wraps context.Cause.
+// Runs that then need more than another second finish in the background, and are discarded.
 func (j Job) Do(ctx context.Context) (Results, error) {
 	points, err := j.points()
 	if err != nil {
@@ -143,23 +145,25 @@ func (j Job) perform(ctx context.Context, points [][]Value) ([][]float64, error)
 	if j.delegate(ctx, points, rows) {
 		return rows, nil
 	}
-	ballast := newBallast()
-	made := make([]bool, total)
-	done, err := parallel.Each(ctx, j.Workers, total, j.Progress, func(i int) error {
-		made[i] = true
-		return j.run(points, i, rows[i])
-	})
-	runtime.KeepAlive(ballast)
-	if err == nil && done < total {
-		for i := range rows {
-			if !made[i] {
-				rows[i] = nil
-			}
-		}
-		err = &Interrupted{Done: done, job: j, rows: rows, cause: context.Cause(ctx)}
-	}
-	if err != nil {
+	defer runtime.KeepAlive(newBallast())
+	made, ended := make([]atomic.Bool, total), make(chan error, 1)
+	progress, mute := mutable(j.Progress)
+	defer mute()
+	go func() {
+		_, err := parallel.Each(ctx, j.Workers, total, progress, func(i int) error {
+			err := j.run(points, i, rows[i])
+			made[i].Store(err == nil)
+			return err
+		})
+		ended <- err
+	}()
+	if err := await(ctx, ended); err != nil {
 		return nil, err
+	}
+	if ctx.Err() != nil {
+		if stopped := newInterrupted(j, rows, made, context.Cause(ctx)); stopped.Done < total {
+			return nil, stopped
+		}
 	}
 	return rows, nil
 }

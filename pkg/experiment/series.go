@@ -59,7 +59,7 @@ func (rs Results) Series(name, param, metric string) chart.Series {
 		s.Hollow = append(s.Hollow, m.Missing > 0 && m.N > 0)
 	}
 	if lack := rs.Lacking(metric); lack != "" {
-		s.Name = strings.TrimPrefix(name+": "+lack, ": ")
+		s.Name = cmp.Or(name, metric) + ": " + lack
 	}
 	return s
 }
