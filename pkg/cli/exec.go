@@ -25,7 +25,9 @@ func newExec() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "exec NOTEBOOK...",
 		Short: "Execute notebooks, each in a fresh kernel; fail on any failing cell",
-		Args:  cobra.MinimumNArgs(1),
+		Long: `Exec executes notebooks, each in a fresh kernel. If a cell fails, it prints the text
+that the cells have output so far, and leaves the file as it was.`,
+		Args: cobra.MinimumNArgs(1),
 		RunE: func(cmd *cobra.Command, paths []string) error {
 			if options.Timeout < time.Second {
 				return fmt.Errorf("--timeout is %v, but a cell needs at least 1s", options.Timeout)
@@ -75,7 +77,7 @@ func execOne(cmd *cobra.Command, h setup.Home, path string, write bool, options 
 	n, err := jupyter.Execute(cmd.Context(), h, path, options)
 	progress.clear()
 	if cell, failed := jupyter.IsCellError(err); failed {
-		fmt.Fprintf(out, "FAIL  %v\n", cell)
+		fmt.Fprintf(out, "%sFAIL  %v\n", cell.Printed, cell)
 		if cell.Output != "" {
 			fmt.Fprintf(out, "      %s\n", strings.ReplaceAll(cell.Output, "\n", "\n      "))
 		}

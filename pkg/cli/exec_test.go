@@ -53,6 +53,24 @@ func TestExec(t *testing.T) {
 	}
 }
 
+func TestExecShowsWhatWasPrintedBeforeAFailure(t *testing.T) {
+	sample.Slow(t)
+	n := &notebook.Notebook{FormatMinor: 5}
+	for i, source := range []string{`fmt.Println(6 * 7)`, `nb.Table([]string{"long work"}, nb.Row{1})`, "fmt.Println(7 * 8)\npanic(0)", "fmt.Println()"} {
+		stale := []*notebook.Output{{Type: notebook.Stream, Name: "stdout", Text: "stale"}}
+		n.Cells = append(n.Cells, &notebook.Cell{Type: notebook.Code, ID: string(rune('a' + i)), Source: "%%\n" + source, Outputs: stale})
+	}
+	o := office{t, t.TempDir()}
+	if err := n.Write(o.path("n.ipynb")); err != nil {
+		t.Fatal(err)
+	}
+	said, _ := o.run(1, "exec @/n.ipynb")
+	o.has(said, "cell [1] (fmt.Println(6 * 7)):\n      42\n", "\n      long work\n", "\n      56\nFAIL")
+	if strings.Contains(said, "stale") {
+		t.Errorf("exec shows old outputs:\n%s", said)
+	}
+}
+
 func TestExecMisuse(t *testing.T) {
 	for _, args := range [][]string{
 		{"exec"},

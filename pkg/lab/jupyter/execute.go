@@ -50,6 +50,7 @@ type CellError struct {
 	Line     string // the cell's first line
 	Reason   string // one line
 	Output   string // the end of what it wrote to stderr, for a person to read
+	Printed  string // the text of the earlier cells' outputs and the rest of its own, under each cell's number
 }
 
 func (e *CellError) Error() string {
@@ -185,7 +186,33 @@ func (r *execution) cellError(index int, e event) *CellError {
 		Line:     telling(r.source.Cells[index].Source),
 		Reason:   firstLine(tidy(r.home, e.Reason)),
 		Output:   tidy(r.home, complaint(e.Outputs)),
+		Printed:  tidy(r.home, printed(e.Notebook, r.codeCell(index))),
 	}
+}
+
+// printed returns the text of the outputs of a notebook's code cells, up to the one that has
+// failed. It leaves that cell's stderr to complaint.
+func printed(data json.RawMessage, failed int) string {
+	n, err := notebook.Parse(data)
+	if err != nil {
+		return ""
+	}
+	var all strings.Builder
+	for i, cell := range n.CodeCells()[:failed] {
+		var text strings.Builder
+		for _, o := range cell.Outputs {
+			if plain, ok := o.Data["text/plain"].(string); ok {
+				text.WriteString(strings.TrimRight(plain, "\n") + "\n")
+			} else if o.Name != "stderr" || i+1 < failed {
+				text.WriteString(o.Text)
+			}
+		}
+		if lines := strings.TrimRight(text.String(), "\n"); lines != "" {
+			fmt.Fprintf(&all, "cell [%d] (%s):\n", i+1, telling(cell.Source))
+			fmt.Fprintf(&all, "      %s\n", strings.ReplaceAll(lines, "\n", "\n      "))
+		}
+	}
+	return all.String()
 }
 
 // telling is the first line that tells a reader which cell it is.

@@ -4,7 +4,7 @@ usage: execute.py NOTEBOOK KERNEL SECONDS TRY_CONTROLS
 
 Reports to file descriptor 3, one JSON object a line:
   {"begin": i, "of": n}         cell i (of all cells, from 0) starts
-  {"failed": i, "reason": ...}  it failed; nothing follows
+  {"failed": i, "reason": ...}  it failed, with its "outputs" and the "notebook" so far; nothing follows
   {"problem": ...}              no cell is to blame; nothing follows
   {"notebook": {...}}           all is done
 """
@@ -128,7 +128,7 @@ async def run(path: str, kernel: str, seconds: int, sockets: str, controls: bool
                 await manager.shutdown_kernel(now=True)
                 raise
             if reason:
-                report(failed=index, reason=reason, outputs=cell.outputs)
+                report(failed=index, reason=reason, outputs=cell.outputs, notebook=notebook)
                 return
     report(notebook=notebook)
 
