@@ -35,6 +35,7 @@ func newRun() *cobra.Command {
 		Example: `  go run . run retransmit --set loss=0.3
   go run . run retransmit --sweep loss=0:0.6:0.1 --plot sends.svg
   go run . run cristian --sweep law=uniform,exponential --json
+  go run . run consensus-latency --set regions=1,40/40,1 --set partition=2 --metric throughput --plot split.svg
   go run . run retransmit --runs 100000 --each --json --out runs.jsonl --resume
   mkdir parts
   go run . run retransmit --runs 100000 --each --json --out parts/3.jsonl --shard 3/8

@@ -83,10 +83,12 @@ func TestRunAsJSON(t *testing.T) {
 		Runs       int
 		Seed       uint64
 		Metrics    map[string]struct {
-			Unit                                       *string
-			N                                          int
-			Mean, StdErr, Min, P10, P50, P90, P99, Max *float64
-			CI95                                       []float64
+			Unit *string
+			N    int
+			Mean *float64
+			P10  *float64 `json:"p10_of_runs"`
+			P90  *float64 `json:"p90_of_runs"`
+			CI95 []float64
 		}
 	}
 	out := mustCall(t, "run", "retransmit", "--set", "loss=0.3", "--runs", "20", "--seed", "5", "--json")
