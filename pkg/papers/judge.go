@@ -112,10 +112,13 @@ func supremum(share float64) Judge {
 	}}
 }
 
-// mean is a metric's mean at the only point.
+// mean is a metric's mean at the only point. It is NaN if some run has no value.
 func mean(metric string) func(experiment.Results) Estimate {
 	return func(rs experiment.Results) Estimate {
 		m := rs[0].Metric(metric)
+		if m.Missing > 0 {
+			return count(math.NaN(), rs)
+		}
 		return Estimate{m.Mean, m.StdErr, m.CI95, m.N}
 	}
 }
@@ -130,12 +133,15 @@ func count(x float64, rs experiment.Results) Estimate {
 }
 
 // gathered folds a metric's values, from all runs of all points, into one
-// number.
+// number. That is NaN if some run has no value.
 func gathered(metric string, start float64, with func(sofar, x float64) float64) func(experiment.Results) Estimate {
 	return func(rs experiment.Results) Estimate {
 		sofar := start
 		for _, r := range rs {
 			for _, x := range r.Samples(metric) {
+				if math.IsNaN(x) {
+					return count(x, rs)
+				}
 				sofar = with(sofar, x)
 			}
 		}
@@ -163,7 +169,7 @@ func runs(metric string, is func(x float64) bool) func(experiment.Results) Estim
 // all runs of all points. The two are equal only if every run has that value.
 func farthest(metric string, from float64) func(experiment.Results) Estimate {
 	return gathered(metric, from, func(worst, x float64) float64 {
-		if !(math.Abs(x-from) <= math.Abs(worst-from)) {
+		if math.Abs(x-from) > math.Abs(worst-from) {
 			return x
 		}
 		return worst
@@ -172,11 +178,5 @@ func farthest(metric string, from float64) func(experiment.Results) Estimate {
 
 // largest is the largest value of a metric over all runs of all points.
 func largest(metric string) func(experiment.Results) Estimate {
-	return func(rs experiment.Results) Estimate {
-		most := math.Inf(-1)
-		for _, r := range rs {
-			most = max(most, r.Metric(metric).Max)
-		}
-		return count(most, rs)
-	}
+	return gathered(metric, math.Inf(-1), math.Max)
 }

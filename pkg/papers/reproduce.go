@@ -107,6 +107,8 @@ func judge(row *Row, f *Figure, ours Estimate) Outcome {
 	}
 	distance := math.Abs(ours.Value - f.Published)
 	switch {
+	case math.IsNaN(ours.Value):
+		o.Why = "some runs have no value"
 	case f.Published != 0 && o.Tolerance > sharp*math.Abs(f.Published):
 		o.Why = fmt.Sprintf("the tolerance ±%.3g is too wide for a meaningful comparison", o.Tolerance)
 	case !(distance <= o.Tolerance) && f.Differs != "":
