@@ -6,6 +6,7 @@ import (
 	"math"
 	"runtime"
 	"strings"
+	"sync/atomic"
 
 	"github.com/faultline-go/faultline/pkg/internal/system/parallel"
 )
@@ -45,7 +46,8 @@ func (j Job) Check() error {
 }
 
 // Do makes all runs. It checks the job before the first run. If the context
-// ends, the error says how many runs were done and wraps context.Cause.
+// ends, the error is an [*Interrupted], which has the finished runs and wraps context.Cause.
+// Runs that then need more than another second finish in the background, and are discarded.
 func (j Job) Do(ctx context.Context) (Results, error) {
 	points, err := j.points()
 	if err != nil {
@@ -108,7 +110,7 @@ func Run(name string, set Set, runs int) (*Result, error) {
 	return results[0], nil
 }
 
-// Sweep is like Run, but repeats the runs for each value of one parameter. Results.Line
+// Sweep is like Run, but repeats the runs for each value of one parameter. Results.Series
 // turns the results into a line for a chart.
 func Sweep(name string, set Set, param string, values []float64, runs int) (Results, error) {
 	e, err := Find(name)
@@ -143,14 +145,25 @@ func (j Job) perform(ctx context.Context, points [][]Value) ([][]float64, error)
 	if j.delegate(ctx, points, rows) {
 		return rows, nil
 	}
-	ballast := newBallast()
-	done, err := parallel.Each(ctx, j.Workers, total, j.Progress, func(i int) error { return j.run(points, i, rows[i]) })
-	runtime.KeepAlive(ballast)
-	if err == nil && done < total {
-		err = fmt.Errorf("stopped after %d of %d runs: %w", done, total, context.Cause(ctx))
-	}
-	if err != nil {
+	defer runtime.KeepAlive(newBallast())
+	made, ended := make([]atomic.Bool, total), make(chan error, 1)
+	progress, mute := mutable(j.Progress)
+	defer mute()
+	go func() {
+		_, err := parallel.Each(ctx, j.Workers, total, progress, func(i int) error {
+			err := j.run(points, i, rows[i])
+			made[i].Store(err == nil)
+			return err
+		})
+		ended <- err
+	}()
+	if err := await(ctx, ended); err != nil {
 		return nil, err
+	}
+	if ctx.Err() != nil {
+		if stopped := newInterrupted(j, rows, made, context.Cause(ctx)); stopped.Done < total {
+			return nil, stopped
+		}
 	}
 	return rows, nil
 }
