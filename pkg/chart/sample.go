@@ -6,6 +6,8 @@ import (
 	"math"
 	"slices"
 	"strings"
+
+	"github.com/faultline-go/faultline/pkg/internal/library/stats"
 )
 
 // Sample is a list of measured values, one per run, in any order.
@@ -39,8 +41,7 @@ func (s Sample) sorted() Sample {
 // quantile returns a quantile of a sorted sample by nearest rank, or false if it
 // lies among the unfinished runs.
 func (s Sample) quantile(p float64) (float64, bool) {
-	const rounding = 1e-12 // a product that should be whole can be slightly larger
-	rank := max(int(math.Ceil(p*float64(len(s.Values)+s.Unfinished)*(1-rounding))), 1)
+	rank := stats.Rank(p, len(s.Values)+s.Unfinished)
 	if rank > len(s.Values) {
 		return 0, false
 	}
