@@ -31,7 +31,7 @@ func (p *Picture) csv() ([]byte, error) {
 			hasInterval, hasHollow = hasInterval || len(s.Low) > 0, hasHollow || len(s.Hollow) > 0
 			panel, name := called(one.spec.Title, "panel", k), called(s.Name, "series", i)
 			for n := range s.X {
-				finished := len(s.Hollow) == 0 || !s.Hollow[n]
+				finished := s.hasValue(n) && (len(s.Hollow) == 0 || !s.Hollow[n])
 				rows = append(rows, []string{
 					panel, name, csvNumber(s.X, n), csvNumber(s.Y, n), one.spec.Y.name(),
 					csvNumber(s.Low, n), csvNumber(s.High, n), strconv.FormatBool(finished),

@@ -3,16 +3,30 @@ package chart
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
+	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/system/convert"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
+	"github.com/faultline-go/faultline/pkg/sim"
 )
 
 // mostGapsNamed is how many points without a value a legend lists for one series.
 const mostGapsNamed = 4
 
+// unlessNever returns infinity for sim.Never in any usual unit, and otherwise the value.
+func unlessNever(v float64) float64 {
+	for unit := time.Nanosecond; unit <= time.Second; unit *= 1000 {
+		if math.Abs(v*float64(unit)/float64(sim.Never)-1) < 1e-9 {
+			return math.Inf(1)
+		}
+	}
+	return v
+}
+
 func (s Series) cloned() Series {
-	s.X, s.Y, s.Hollow = slices.Clone(s.X), slices.Clone(s.Y), slices.Clone(s.Hollow)
+	s.X, s.Y, s.Hollow = slices.Clone(s.X), convert.All(s.Y, unlessNever), slices.Clone(s.Hollow)
 	s.Low, s.High = slices.Clone(s.Low), slices.Clone(s.High)
 	return s
 }
@@ -80,6 +94,20 @@ func (s Series) offAxisText(spec Spec, x, y ruler) string {
 	}
 	return placesText("off the axis", off.X, spec.X)
 }
+
+// spansOffAxis names the spans of X that lie wholly outside its range. It returns "" if there are none.
+func spansOffAxis(axis Axis, x ruler) string {
+	var starts []float64
+	for _, span := range axis.Spans {
+		if span.From > x.high || span.To < x.low {
+			starts = append(starts, span.From)
+		}
+	}
+	return placesText("a span is off the axis", starts, axis)
+}
+
+// noKey is the key of a remark in the legend, which stands for nothing that is drawn.
+func noKey(draw.Canvas, draw.Rectangle) {}
 
 func placesText(what string, places []float64, x Axis) string {
 	if len(places) == 0 {

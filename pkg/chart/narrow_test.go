@@ -56,7 +56,7 @@ func TestADiagramOfBroadcastsHasALayoutForPhones(t *testing.T) {
 func TestAPictureThatWouldSayLessHasNoLayoutForPhones(t *testing.T) {
 	long := Bar{Name: strings.Repeat("long", 16), Value: 1}
 	values := []float64{1, 2, 3}
-	changed := Lines(Spec{}, Series{X: []float64{1, 2, 3}, Y: values})
+	changed := CDF(Spec{}, Sample{Values: values})
 	values[2] = 30
 	var chain []Block
 	for i := range 16 {

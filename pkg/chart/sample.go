@@ -29,7 +29,7 @@ func (s Sample) Len() int { return len(s.Values) }
 // Value returns the value with index i.
 func (s Sample) Value(i int) float64 { return s.Values[i] }
 
-func isUnfinished(v float64) bool { return math.IsNaN(v) || math.IsInf(v, 1) }
+func isUnfinished(v float64) bool { return math.IsNaN(v) || math.IsInf(unlessNever(v), 1) }
 
 // sorted returns a copy with the values in order, in which all runs without a value are Unfinished.
 func (s Sample) sorted() Sample {

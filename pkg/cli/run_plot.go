@@ -90,6 +90,9 @@ func (d *drawing) title(finding string, results experiment.Results) string {
 func (d *drawing) note(results experiment.Results) string {
 	r := results[0]
 	note := fmt.Sprintf("%d runs, seeds %s", r.Runs(), shard.Seeds(r.Seeds))
+	if r.Runs() == 1 {
+		note = fmt.Sprint("1 run, seed ", r.Seeds[0])
+	}
 	if !sameSeeds(results) {
 		note = countRuns(results)
 	} else if len(results) > 1 {

@@ -231,11 +231,12 @@ func (c Consensus) set() Set {
 	if p := c.Partition; p.Servers > 0 {
 		set["partition"], set["partition_at"], set["partition_for"] = p.Servers, p.At, p.For
 	}
+	block := cmp.Or(c.BlockTime, 60*delay)
+	set["interval"] = block
 	p := pace{step: max(delay, c.Processing)}
 	switch c.Algorithm {
 	case Nakamoto:
-		p.block = cmp.Or(c.BlockTime, 60*delay)
-		set["interval"] = p.block
+		p.block = block
 	case Casper:
 		p.epoch = cmp.Or(c.Slot, p.timeout()/3) * time.Duration(cmp.Or(c.SlotsPerEpoch, 4))
 	}

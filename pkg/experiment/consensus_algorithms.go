@@ -36,9 +36,19 @@ func (s setting) newLog(p protocols.Protocol, app consensus.ReadApplication) con
 // nearly 50 in 2013, ten minutes against 12.6 seconds (Decker and Wattenhofer),
 // and takes more since blocks spread faster.
 var chainParams = []Param{
-	{Name: "interval", Unit: "ms", Default: 300, Min: .001, Max: 100 * hour, About: "With nakamoto: the mean time between blocks, for all servers together."},
+	{Name: "interval", Unit: "ms", Min: .001, Max: 100 * hour, rule: "300, or 60 mean delays with regions", follow: blockInterval,
+		About: "With nakamoto: the mean time between blocks, for all servers together."},
 	{Name: "depth", Kind: Integer, Unit: "blocks", Default: 6, Min: 1, Max: 1000,
 		About: "With nakamoto: how deep a command must be to count as committed. At 6, an attacker with a tenth of the hash rate succeeds with a probability of 0.06 % in the attack of double-spend, and of 0.11 to 0.35 % in the best attack on Bitcoin (Guo and Ren, 2022)."},
+}
+
+// blockInterval returns the default time between blocks. It stays fixed when the delay is swept, since
+// that shows how forks arise. With regions, it is the one of a [Consensus].
+func blockInterval(t *Trial) time.Duration {
+	if regionsOf(t) != nil {
+		return 60 * networkOf(t).meanDelay()
+	}
+	return 300 * time.Millisecond
 }
 
 // miner configures a miner with the given multiple of one server's hash power.

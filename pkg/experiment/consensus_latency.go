@@ -34,14 +34,14 @@ var consensusLatency = &Experiment{
 		{Name: "service", Unit: "ms", Max: hour, About: "How long a server takes to process each incoming message."},
 		{Name: "client_delay", Unit: "ms", Default: 0.5, Min: 0.001, Max: hour, About: "How long a message between a client and a server takes; these messages are never lost."},
 		{Name: "regions", Kind: Table, About: "The one-way delays between regions, with a row for each. Servers are dealt out to the regions in turn, and clients are in the first. The other delays are added to these."},
-	}, serverDelayParams(), []Param{
+	}, serverDelayParams(), chainParams, []Param{
 		{Name: "timeout", Unit: "ms", Min: 1, Max: hour, rule: "30 mean delays", follow: func(t *Trial) time.Duration { return paceOf(t).timeout() },
 			About: "How long a leader must be silent, at least, before it is suspected; also how long before a message that has not been ordered is resent. With casper, a slot is a third of this, and an epoch has four slots."},
 		{Name: "retry", Unit: "ms", Min: 1, Max: hour, rule: "20 mean delays", follow: func(t *Trial) time.Duration { return paceOf(t).retry() },
 			About: "How long a client waits before it tries another server. With nakamoto, the default is six intervals."},
 		{Name: "limit", Unit: "s", Min: 0.1, Max: 1_000_000, rule: "3000 mean delays", follow: func(t *Trial) time.Duration { return paceOf(t).limit(t.Time("timeout")) },
 			About: "The run counts as stalled if no client gets an answer for this long. The default is at least 100 timeouts, and 100 of nakamoto's intervals."},
-	}, partitionParams, chainParams),
+	}, partitionParams),
 	Metrics: []Metric{
 		{Name: "commit", Unit: "ms", About: "The mean time from when a request can reach a server until the first correct server commits it."},
 		{Name: "latency", Unit: "ms", About: "The mean time from a client's request to its answer. Like the other costs, it has no value in a run that stalls."},

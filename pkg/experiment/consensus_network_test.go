@@ -148,3 +148,12 @@ func TestWrongRegionsAndPartitionsAreRefused(t *testing.T) {
 		}
 	}
 }
+
+func TestNakamotosIntervalFollowsTheRegions(t *testing.T) {
+	c := experiment.Consensus{Algorithm: experiment.Nakamoto, Servers: 4, Regions: [][]time.Duration{{milli, 80 * milli}, {80 * milli, milli}}, Requests: 2}
+	set := experiment.Set{"algorithm": "nakamoto", "nodes": 4, "regions": "1,80/80,1", "operations": 2, "client_delay": 0.001}
+	cell, command := experiment.Must(c.Repeat(2)), latencies(t, 2, set)
+	if !slices.Equal(cell.Samples("latency"), command.Samples("latency")) {
+		t.Errorf("the latencies are %v in a cell, but %v by name", cell.Samples("latency"), command.Samples("latency"))
+	}
+}

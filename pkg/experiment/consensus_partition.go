@@ -15,7 +15,7 @@ import (
 // lasted, and until every client has had another answer.
 type Partition struct {
 	// Servers is the size of the leader's side, which consists of the leader and the servers
-	// nearest to it. If nobody leads, the first server takes its place. Zero means no partition.
+	// nearest to it. If nobody leads, the first server takes its place. Leave all fields zero for no partition.
 	Servers int
 	// At is the time from the start of the measurement to the partition, and For is its duration.
 	At, For time.Duration
@@ -88,7 +88,7 @@ func (r ConsensusResult) Throughput(window time.Duration) chart.Series {
 		}
 	}
 	s := chart.Series{Steps: true}
-	for i, count := range append(counts, counts[len(counts)-1]) { // one more point ends the last step
+	for i, count := range counts {
 		s.Add((time.Duration(i) * window).Seconds(), float64(count)/window.Seconds())
 	}
 	return s

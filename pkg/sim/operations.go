@@ -35,10 +35,10 @@ func (o Operation) Precedes(later Operation) bool {
 	return !o.Pending && (o.Returned < later.Invoked || o.Returned == later.Invoked && o.ranks.Returned < later.ranks.Invoked)
 }
 
-// Latency returns the time from Invoke to Return, or 0 if the operation is pending.
+// Latency returns the time from Invoke to Return, or [Never] if the operation is pending.
 func (o Operation) Latency() time.Duration {
 	if o.Pending {
-		return 0
+		return Never
 	}
 	return o.Returned - o.Invoked
 }
@@ -95,7 +95,8 @@ func (r *ranking) next(out Out, returns bool) int32 {
 }
 
 // Never is the time until something that did not happen, such as the answer to a pending
-// operation. It is the largest Duration, so test for it before you draw or add a result.
+// operation. It is the largest Duration, so test for it before you add results. Charts show it
+// as a missing value, in any unit from seconds to nanoseconds.
 const Never time.Duration = math.MaxInt64
 
 // Load summarises the clients' operations in a window of time.

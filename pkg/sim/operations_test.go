@@ -34,7 +34,7 @@ func TestOperationsAreReadOffTheOutputs(t *testing.T) {
 			t.Errorf("%d outstanding at %v, want %d", got, at, n)
 		}
 	}
-	if got[1].Latency() != 0 || got[0].Latency() != 3*ms {
+	if got[1].Latency() != Never || got[0].Latency() != 3*ms {
 		t.Errorf("latencies %v %v", got[1].Latency(), got[0].Latency())
 	}
 }

@@ -104,7 +104,7 @@ func TestStampsNeedEveryEventAndKnownProcesses(t *testing.T) {
 	if _, err := page.Stamps(); err == nil || !strings.Contains(err.Error(), "before you select") {
 		t.Error(err)
 	}
-	if _, err := (&Trace{Events: []Event{{Node: 3}}}).Stamps(); err == nil || !strings.Contains(err.Error(), "process 3") {
+	if _, err := (&Trace{Events: []Event{{Kind: EventStart, Node: 3}}}).Stamps(); err == nil || !strings.Contains(err.Error(), "process 3") {
 		t.Error(err)
 	}
 	stamps, _ := w.Trace().Stamps()
