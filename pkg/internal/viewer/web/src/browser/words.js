@@ -10,7 +10,9 @@ export const splitAtWords = (text, pattern) => {
   let end = 0;
   for (let match; (match = finder.exec(text));) {
     const { index, 0: word } = match;
-    if (word === "" || /[\p{L}\p{N}]$/u.test(text.slice(Math.max(0, index - 2), index))) {
+    // A pattern that ends in $ would do, but Node 26's engine misses a letter of two code units there.
+    const before = [...text.slice(Math.max(0, index - 2), index)].pop() ?? "";
+    if (word === "" || /[\p{L}\p{N}]/u.test(before)) {
       finder.lastIndex = index + ((text.codePointAt(index) ?? 0) > 0xffff ? 2 : 1);
       continue;
     }
