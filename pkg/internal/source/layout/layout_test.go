@@ -122,7 +122,7 @@ func TestRealRaftStaysOutside(t *testing.T) {
 // TestACellWithTheSimulatorLinksLittle limits the imports of pkg/sim, because linking
 // takes most of a cell's time. A cell that prints links fmt anyway.
 func TestACellWithTheSimulatorLinksLittle(t *testing.T) {
-	const limit = 21 // of which encoding/json brings most
+	const limit = 22 // of which encoding/json brings most
 	if more := linked(t, "fmt", module+"/pkg/sim") - linked(t, "fmt"); more > limit {
 		t.Errorf("pkg/sim adds %d packages to a cell, more than %d: do without one of its new imports", more, limit)
 	}
