@@ -133,7 +133,7 @@ type gradescopeTest struct {
 	Tags       []string `json:"tags"`
 }
 
-// WriteGradescope writes one submission's results.json. If a secret drew the runs, students see
+// WriteGradescope writes one submission's results.json. If a secret added runs, students see
 // before the due date only whether the checks could run.
 func WriteGradescope(w io.Writer, r Report) error {
 	g := gradescope{Score: r.Points(), ExecutionTime: r.Took.Round(time.Millisecond).Seconds(),

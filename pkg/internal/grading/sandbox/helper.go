@@ -43,7 +43,7 @@ type order struct {
 // for each check. This is not done in package exercise, since submissions are
 // compiled with that, and would be with the checksum.
 func (o order) first(check string) uint64 {
-	if o.Key == nil || o.First > 0 {
+	if o.Key == nil {
 		return o.First
 	}
 	return exercise.Hidden + binary.BigEndian.Uint64(secret.Derive(o.Key, "seed "+check))%exercise.Hidden

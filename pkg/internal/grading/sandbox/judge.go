@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -19,7 +20,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/nb"
 )
 
-// Limits of judging one submission, in time of a processor. A usual event takes
+// Limits of one pass over a submission's checks, in time of a processor. A usual event takes
 // microseconds and a usual submission a second or two, on any machine; these are
 // only met by code that does not end.
 const (
@@ -33,21 +34,22 @@ type Job struct {
 	WASM     []byte
 	// Compiled is the folder that keeps machine code. Empty: none.
 	Compiled string
-	// Solution is the exercise's solution, compiled like WASM: it answers what is
-	// not recorded. Nil: the recorded answers are right.
+	// Solution is the exercise's solution, compiled like WASM. It answers the new questions of the
+	// secret's runs, or of those from First. Nil: the recorded answers are right.
 	Solution []byte
-	// Secret is a word that draws the first seed of each check, where First is zero.
+	// Secret is a word that draws further runs for each check that passes its public ones.
+	// It is ignored unless First is zero.
 	Secret string
 	// First and Runs are those of exercise.Options.
 	First uint64
 	Runs  int
 	// Draw asks for the Drawing of each check that fails.
 	Draw bool
-	// Debug adds the debugger's recording to the Drawing of the first check that fails.
+	// Debug adds the debugger's recording to the Drawing of the first check that fails in each pass.
 	// It shows fields if the WASM was built with Source.Debug.
 	Debug bool
-	// EventTime and TotalTime replace the limits of one event and of the whole
-	// submission. Zero: 2 s and 25 s.
+	// EventTime and TotalTime replace the limits of one event and of a whole
+	// pass. Zero: 2 s and 25 s.
 	EventTime, TotalTime time.Duration
 }
 
@@ -69,6 +71,9 @@ type Verdict struct {
 // be killed has failed with a sentence that says what happened; the others are
 // then judged by another child. A *Refused error means that the program cannot
 // be loaded; any other is our own.
+//
+// A secret adds a second pass, with its own limits, over the checks that have passed.
+// The first pass is the same with and without a secret, so a secret never adds points.
 func Judge(ctx context.Context, j Job) ([]Verdict, error) {
 	if j.EventTime == 0 {
 		j.EventTime = eventTime
@@ -76,7 +81,6 @@ func Judge(ctx context.Context, j Job) ([]Verdict, error) {
 	if j.TotalTime == 0 {
 		j.TotalTime = totalTime
 	}
-	first, left := j.EventTime, j.TotalTime
 	dir, err := scratch.Dir("", "faultline-judge")
 	if err != nil {
 		return nil, fmt.Errorf("judging needs a temporary folder: %w", err)
@@ -89,30 +93,27 @@ func Judge(ctx context.Context, j Job) ([]Verdict, error) {
 	if own, ok := added.Of(j.Exercise); ok {
 		o.judge = own.Program
 	}
-	if j.Secret != "" && j.First == 0 {
-		o.Key = secret.Key(j.Secret)
-	}
 	err = os.WriteFile(o.WASM, j.WASM, 0o600)
+	solution := ""
 	if j.Solution != nil {
-		o.Solution = filepath.Join(dir, "solution.wasm")
-		err = firstError(err, os.WriteFile(o.Solution, j.Solution, 0o600))
+		solution = filepath.Join(dir, "solution.wasm")
+		err = firstError(err, os.WriteFile(solution, j.Solution, 0o600))
 	}
 	if err != nil {
 		return nil, fmt.Errorf("judging needs a temporary folder: %w", err)
 	}
+	if j.First != 0 {
+		o.Solution = solution
+	}
 	verdicts := map[string]Verdict{}
-	for o.Only = j.missing(verdicts); len(o.Only) > 0; o.Only = j.missing(verdicts) {
-		used, err := j.session(ctx, dir, o, left, verdicts)
-		left -= used
-		if o.Lean && errors.Is(err, errCold) {
-			o.Lean = false
-			continue
-		}
-		if err != nil {
+	if err := j.pass(ctx, dir, &o, verdicts); err != nil {
+		return nil, err
+	}
+	if j.Secret != "" && j.First == 0 {
+		o.Key, o.Solution = secret.Key(j.Secret), solution
+		if err := j.secretPass(ctx, dir, &o, verdicts); err != nil {
 			return nil, err
 		}
-		// A further session follows a kill; who loops once likely loops again.
-		j.EventTime = min(j.EventTime, max(first/4, eventTime/4))
 	}
 	list := make([]Verdict, len(j.Exercise.Checks))
 	for i, c := range j.Exercise.Checks {
@@ -120,6 +121,42 @@ func Judge(ctx context.Context, j Job) ([]Verdict, error) {
 	}
 	j.explain(list)
 	return list, nil
+}
+
+// pass judges the checks that have no verdict yet, within the total time. It clears
+// o.Lean if the whole program is needed.
+func (j Job) pass(ctx context.Context, dir string, o *order, verdicts map[string]Verdict) error {
+	first, left := j.EventTime, j.TotalTime
+	for o.Only = j.missing(verdicts); len(o.Only) > 0; o.Only = j.missing(verdicts) {
+		used, err := j.session(ctx, dir, *o, left, verdicts)
+		left -= used
+		if o.Lean && errors.Is(err, errCold) {
+			o.Lean = false
+			continue
+		}
+		if err != nil {
+			return err
+		}
+		// A further session follows a kill; who loops once likely loops again.
+		j.EventTime = min(j.EventTime, max(first/4, eventTime/4))
+	}
+	return nil
+}
+
+// secretPass judges the checks that have passed once more, and keeps the failures of the others.
+func (j Job) secretPass(ctx context.Context, dir string, o *order, verdicts map[string]Verdict) error {
+	public := maps.Clone(verdicts)
+	maps.DeleteFunc(verdicts, func(_ string, v Verdict) bool { return v.Passed })
+	if err := j.pass(ctx, dir, o, verdicts); err != nil {
+		return err
+	}
+	for name, v := range verdicts {
+		if v.Passed {
+			v.Message = public[name].Message + " It also held in the secret runs."
+			verdicts[name] = v
+		}
+	}
+	return nil
 }
 
 // explain gives failures the hints of the mistakes that they resemble.
@@ -152,7 +189,7 @@ var (
 
 // session judges the checks that are left in one child, until it has to be killed;
 // every session adds a verdict or returns an error. It says how much of the time
-// for the whole submission it has used.
+// for the whole pass it has used.
 func (j Job) session(ctx context.Context, dir string, o order, total time.Duration, verdicts map[string]Verdict) (used time.Duration, err error) {
 	child, err := startChild(ctx, dir, o, j.EventTime, total)
 	if err != nil {

@@ -30,8 +30,8 @@ type Grader struct {
 	Exercises []*exercise.Exercise
 	// Seed replays one run of each check with this seed. Zero: all runs.
 	Seed uint64
-	// Secret is a word that draws other runs, and new questions, to which only the
-	// solutions know the answers. Empty: the public checks, which students have.
+	// Secret is a word that adds runs to the public ones, with new questions to which only the
+	// solutions know the answers. Empty: only the public runs, which students have.
 	Secret string
 	// EventTime and TotalTime are the limits of sandbox.Job. Zero: its own.
 	EventTime, TotalTime time.Duration
@@ -177,7 +177,8 @@ func (g *Grader) judgeCells(ctx context.Context, cells []cell, e *exercise.Exerc
 		return Verdict{}, err
 	}
 	job := sandbox.Job{Exercise: e, WASM: wasm, Compiled: g.Workshop.Compiled(), EventTime: g.EventTime, TotalTime: g.TotalTime, Draw: g.Draw, Debug: g.Debug, Secret: g.Secret}
-	if g.Secret != "" && e.Asks() {
+	replaysPublicRun := g.Seed != 0 && g.Seed < exercise.Hidden
+	if g.Secret != "" && e.Asks() && !replaysPublicRun {
 		if job.Solution, err = g.solutions.compiled(ctx, g.Workshop, e); err != nil {
 			return notJudged(e, err), nil
 		}

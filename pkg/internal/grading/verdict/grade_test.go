@@ -19,6 +19,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise/longestchain"
 	"github.com/faultline-go/faultline/pkg/exercise/raftelection"
 	"github.com/faultline-go/faultline/pkg/exercise/totalorder"
+	"github.com/faultline-go/faultline/pkg/exercise/vectorclock"
 	"github.com/faultline-go/faultline/pkg/exercise/warmup"
 	"github.com/faultline-go/faultline/pkg/internal/course/version"
 	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
@@ -31,7 +32,7 @@ import (
 var known = []*exercise.Exercise{exactlyonce.Exercise}
 
 // judged are the exercises that the tests can grade.
-var judged = []*exercise.Exercise{exactlyonce.Exercise, finality.Exercise, raftelection.Exercise, longestchain.Exercise, totalorder.Exercise, warmup.Exercise}
+var judged = []*exercise.Exercise{exactlyonce.Exercise, finality.Exercise, raftelection.Exercise, longestchain.Exercise, totalorder.Exercise, vectorclock.Exercise, warmup.Exercise}
 
 // TestMain lets the test binary be the sandbox's helper.
 func TestMain(m *testing.M) {

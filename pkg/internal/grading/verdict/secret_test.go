@@ -1,33 +1,56 @@
 package verdict
 
 import (
-	"crypto/hmac"
-	"crypto/pbkdf2"
-	"crypto/sha256"
-	"encoding/binary"
+	"path/filepath"
+	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/exercise/vectorclock"
+	"github.com/faultline-go/faultline/pkg/internal/course/release"
 	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
-// A student sees the seed of a failed check, and can test guesses of the secret against it.
-func TestASeedCostsTheWholeStretching(t *testing.T) {
+// Every answer panics, so each check fails in a public run.
+func TestASecretKeepsAPublicFailureAndItsReplay(t *testing.T) {
 	sample.Slow(t)
-	g := *grader(t)
+	e := vectorclock.Exercise
+	if !e.Asks() {
+		t.Fatalf("%s has no questions", e.Name)
+	}
+	n, err := notebook.Read(filepath.Join(repository, "exercises", e.Name+release.NotebookFile))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range n.Cells {
+		c.Source = strings.ReplaceAll(c.Source, `panic("not implemented")`, `panic("wrong")`)
+	}
+	s := collect.Submission{Path: filepath.Join(t.TempDir(), e.Name+release.NotebookFile)}
+	if err := n.Write(s.Path); err != nil {
+		t.Fatal(err)
+	}
+	g := grader(t)
+	grade := func() Verdict {
+		reports, err := g.Grade(t.Context(), []collect.Submission{s})
+		if err != nil || reports[0].Error != "" {
+			t.Fatalf("%v %s", err, reports[0].Error)
+		}
+		return reports[0]
+	}
+	public := grade()
 	g.Secret = "four quite random words"
-	reports, err := g.Grade(t.Context(), []collect.Submission{submit(t, solutionCell(stub))})
-	if err != nil {
-		t.Fatal(err)
+	hidden := grade()
+	if !hidden.Secret {
+		t.Error("the verdict is not marked as secret, so Gradescope would show it")
 	}
-	key, err := pbkdf2.Key(sha256.New, g.Secret, []byte("faultline graded quiz"), 600_000, sha256.Size)
-	if err != nil {
-		t.Fatal(err)
+	for i, want := range public.Checks {
+		if got := hidden.Checks[i]; got.Passed || got.Seed != want.Seed || got.Message != want.Message {
+			t.Errorf("with a secret: %+v\nwithout: %+v", got, want)
+		}
 	}
-	first, mac := reports[0].Checks[0], hmac.New(sha256.New, key)
-	mac.Write([]byte("seed " + first.Name))
-	if want := exercise.Hidden + binary.BigEndian.Uint64(mac.Sum(nil))%exercise.Hidden; first.Seed != want {
-		t.Errorf("the check %s fails with the seed %d, not %d", first.Name, first.Seed, want)
+	g.Seed, g.solutions = public.Checks[0].Seed, solutions{dir: t.TempDir()} // a student has no solutions
+	if got, want := grade().Checks[0], public.Checks[0]; got.Message != want.Message {
+		t.Errorf("the replay says %q, not %q", got.Message, want.Message)
 	}
 }

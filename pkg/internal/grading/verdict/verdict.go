@@ -33,7 +33,7 @@ type Verdict struct {
 	Stopped bool `json:"-"`
 	// Broken reports that the error is the grader's own.
 	Broken bool `json:"-"`
-	// Secret reports that a secret drew the runs, so these were not the public checks.
+	// Secret reports that a secret added runs to the public ones.
 	Secret bool `json:"-"`
 	// Reused reports that the results of the checks were stored, and were not run again.
 	Reused bool `json:"-"`
