@@ -202,7 +202,7 @@ func TestBadNotebooks(t *testing.T) {
 		t.Fatal(err)
 	}
 	for path, want := range map[string]string{
-		broken:                           "line 2 is not JSON",
+		broken:                           "line 2 begins a merge conflict",
 		filepath.Join(dir, "none.ipynb"): "there is no such notebook",
 		dir:                              "is not a file",
 	} {

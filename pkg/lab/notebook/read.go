@@ -9,6 +9,7 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"regexp"
 	"strings"
 )
 
@@ -80,6 +81,12 @@ func Parse(data []byte) (*Notebook, error) {
 	return n, nil
 }
 
+// conflictMarker finds the line with which git begins a conflict. No line of JSON begins like it.
+var conflictMarker = regexp.MustCompile(`(?m)^<{7}`)
+
+const conflictRemedy = "Open the file in a text editor, keep one of the two versions in each conflict, " +
+	"and delete the lines that begin with <<<<<<<, ======= and >>>>>>>"
+
 // decode reads one JSON object and nothing after it.
 func decode(data []byte) (fields, error) {
 	if len(bytes.TrimSpace(data)) == 0 {
@@ -89,6 +96,9 @@ func decode(data []byte) (fields, error) {
 	decoder.UseNumber()
 	var value any
 	if err := decoder.Decode(&value); err != nil {
+		if at := conflictMarker.FindIndex(data); at != nil {
+			return nil, fmt.Errorf("not a notebook: line %d begins a merge conflict. %s", lineAt(data, int64(at[0])), conflictRemedy)
+		}
 		return nil, fmt.Errorf("not a notebook: %s", jsonProblem(data, err))
 	}
 	if _, err := decoder.Token(); err != io.EOF {

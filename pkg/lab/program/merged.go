@@ -11,11 +11,12 @@ import (
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
-// This file recovers an exercise's declarations from cells that have been merged or split,
-// which takes only one key in Jupyter.
+// This file recovers an exercise's declarations from cells that have been merged, split or made
+// a heading, which takes only one key in Jupyter.
 
 var (
 	startsDeclaration = regexp.MustCompile(`(?m)^(?:func \w|func \([^()]*\) *\w+\(|(?:type|var|const|import) [^_])`)
+	headingOfCode     = regexp.MustCompile(`^#{1,6} (//|/\*|(?:func|type|var|const|import) )`)
 	looksLikeProse    = regexp.MustCompile("^(?:#+ |<details|!\\[|\\*\\*|```|[A-Z`*].* .*[.:?!][*)]*$)")
 )
 
@@ -24,6 +25,9 @@ func repairCells(cells []NotebookCell) {
 	for i := range cells {
 		rejoin(cells[i:])
 		c := &cells[i]
+		if c.Text { // Jupyter makes a heading by putting # before the first line
+			c.Source = headingOfCode.ReplaceAllString(c.Source, "$1")
+		}
 		source, advice := untangle(c.Source, c.Text)
 		if advice != "" {
 			c.Source = source

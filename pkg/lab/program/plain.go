@@ -36,10 +36,22 @@ func plain(message string) string {
 	for _, c := range clutter {
 		message = c.pattern.ReplaceAllString(message, c.instead)
 	}
+	message = compiledPlace.ReplaceAllStringFunc(message, placeInCell)
 	return quoted.ReplaceAllStringFunc(message, func(text string) string {
 		i, _ := strconv.Atoi(strings.Trim(text, `"`))
 		return texts[i]
 	})
+}
+
+// compiledPlace is a position inside a message. The compiler adds the one in the generated file, in brackets.
+var compiledPlace = regexp.MustCompile(`(?:\S*/)?\b` + CellPrefix + `(\d+):(\d+)(?::\d+)?(?:\[[^\]]*\]?)?`)
+
+// placeInCell returns a compiledPlace as the reader knows it.
+func placeInCell(compiled string) string {
+	m := compiledPlace.FindStringSubmatch(compiled)
+	cell, _ := strconv.Atoi(m[1]) // the pattern admits only digits
+	line, _ := strconv.Atoi(m[2])
+	return Place(cell, line)
 }
 
 var (

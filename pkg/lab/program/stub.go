@@ -103,12 +103,26 @@ func (s *Stubs) Replace(cell, line int, complaint string) bool {
 	}
 	c := Read(cell, s.Cells[i].Source)
 	for _, u := range c.Units {
-		if last, _ := u.at(u.text); u.Line <= line && line <= last {
-			s.replace(&s.Cells[i], u.Line-1, last, "`"+u.title()+"`", c.GradedProblem(line, complaint))
-			return true
+		last, _ := u.at(u.text)
+		if line < u.Line || line > last {
+			continue
 		}
+		if u.isSecondVersion() {
+			s.dropSecondVersion(&s.Cells[i], u)
+		} else {
+			s.replace(&s.Cells[i], u.Line-1, last, "`"+u.title()+"`", c.GradedProblem(line, complaint))
+		}
+		return true
 	}
 	return false
+}
+
+// dropSecondVersion leaves out a function that its cell has already declared.
+func (s *Stubs) dropSecondVersion(c *GradedCell, u *Unit) {
+	const note = "`%s` is declared twice in %s. The checks use the first version, and ignore the one at line %d. Delete the one that you do not want."
+	last, _ := u.at(u.text)
+	c.write(u.Line-1, last, "")
+	s.Notes = append(s.Notes, fmt.Sprintf(note, u.title(), lines.CellName(c.Number), u.Line))
 }
 
 // Screen leaves out what graded code may not contain, such as the use of a forbidden package,

@@ -22,6 +22,8 @@ func TestStubs(t *testing.T) {
 		{"what is not needed", good + "func other() { x := 1 }", true, good + "func other() { x := 1 }", ""},
 		{"another cell", "func bad() { x := 1 }\n" + good, false, "\n" + good, "left out"},
 		{"a merge conflict", "func bad() {\n<<<<<<< local\n\ta()\n=======\n\tb()\n>>>>>>> remote\n}", true, "func bad() " + stub + "\n\n\n\n\n\n", "merge conflict"},
+		{"a function twice", good + "func bad() {}\nfunc good() int " + stub, true, good + "func bad() {}\n", "`good` is declared twice in cell [1]. The checks use the first version, and ignore the one at line 5."},
+		{"two defaults", good + "func bad() {\nswitch {\ndefault:\ndefault:\n}\n}", true, good + "func bad() " + stub + "\n\n\n\n\n", "first at cell [1], line 6"},
 		{"too many", "func bad() {}\n" + strings.Repeat("func init() { x := 1 }\n", maxStubs+1), true, "", "`init`"},
 	} {
 		s := NewStubs([]GradedCell{{NotebookCell: NotebookCell{Number: 1, Source: x.source, Solution: x.solution}}})

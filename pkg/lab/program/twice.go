@@ -13,6 +13,13 @@ func (u *Unit) identities() []string {
 	return u.Names
 }
 
+// isSecondVersion reports whether a unit is a function that its cell has already declared.
+func (u *Unit) isSecondVersion() bool {
+	above := u.Cell.Units[:slices.Index(u.Cell.Units, u)]
+	isSame := func(other *Unit) bool { return other.kind == "func" && other.key == u.key }
+	return u.kind == "func" && u.key != "" && slices.ContainsFunc(above, isSame)
+}
+
 // dropRepeated follows [Latest]. It drops the remaining versions of what a later cell declares again.
 func dropRepeated(units []*Unit) {
 	last := map[string]*Cell{}

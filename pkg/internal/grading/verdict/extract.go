@@ -62,6 +62,9 @@ func asked(e *exercise.Exercise) []string {
 	return names
 }
 
+const restoreCell = "If you have just deleted its cell, choose Edit > Undo Cell Operation. " +
+	"Otherwise choose Start over, and copy your answers back from the backup that it keeps."
+
 func allDeclared(units []*program.Unit, e *exercise.Exercise, skipped []string) error {
 	declared := map[string]bool{}
 	for _, u := range units {
@@ -81,6 +84,8 @@ func allDeclared(units []*program.Unit, e *exercise.Exercise, skipped []string) 
 		message := fmt.Sprintf("No code cell declares the %s %s; this exercise needs %s.", kind, name, strings.Join(names, " and "))
 		if len(skipped) > 0 {
 			message += " A cell was left out because it does not parse: " + skipped[0]
+		} else {
+			message += " " + restoreCell
 		}
 		return &sandbox.Refused{Message: message}
 	}
