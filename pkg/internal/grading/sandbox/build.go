@@ -77,6 +77,9 @@ func Open(ctx context.Context, root string) (*Workshop, error) {
 // Compiled is the folder that keeps machine code of submissions; see Load.
 func (w *Workshop) Compiled() string { return filepath.Join(w.dir, "compiled") }
 
+// CompiledSolutions is the folder that keeps machine code of solutions, which no submission may displace.
+func (w *Workshop) CompiledSolutions() string { return filepath.Join(w.dir, "compiled-solutions") }
+
 // Verdicts is a folder for verdicts on submissions.
 func (w *Workshop) Verdicts() string { return filepath.Join(w.dir, "verdicts") }
 

@@ -29,6 +29,7 @@ const helperMark = "FAULTLINE_SANDBOX_HELPER"
 type order struct {
 	Exercise, WASM, Compiled string
 	Solution                 string // its file; "": the recorded answers are right
+	CompiledSolution         string
 	Only                     []string
 	Key                      []byte // the stretched secret, or nil
 	First                    uint64
@@ -106,7 +107,7 @@ func helpJudge(exercises []*exercise.Exercise) error {
 	p.box = box
 	s := exercise.Submission{Nodes: p.Nodes(e.Roles), Codes: p.Codes(e.Functions)}
 	if o.Solution != "" {
-		solution, err := loadFile(ctx, o.Solution, o.Compiled, false)
+		solution, err := loadFile(ctx, o.Solution, o.CompiledSolution, false)
 		if err != nil {
 			return fmt.Errorf("the solution: %v", err) // which is no fault of the submission's
 		}

@@ -32,8 +32,9 @@ const (
 type Job struct {
 	Exercise *exercise.Exercise
 	WASM     []byte
-	// Compiled is the folder that keeps machine code. Empty: none.
-	Compiled string
+	// Compiled is the folder that keeps the submission's machine code, and CompiledSolution
+	// the solution's. Judge keeps the former within its limit. Empty: none.
+	Compiled, CompiledSolution string
 	// Solution is the exercise's solution, compiled like WASM. It answers the new questions of the
 	// secret's runs, or of those from First. Nil: the recorded answers are right.
 	Solution []byte
@@ -86,8 +87,10 @@ func Judge(ctx context.Context, j Job) ([]Verdict, error) {
 		return nil, fmt.Errorf("judging needs a temporary folder: %w", err)
 	}
 	defer os.RemoveAll(dir)
+	defer keepNewest(j.Compiled, keptCompiled)
 	o := order{
-		Exercise: j.Exercise.Name, WASM: filepath.Join(dir, "submission.wasm"), Compiled: j.Compiled,
+		Exercise: j.Exercise.Name, WASM: filepath.Join(dir, "submission.wasm"),
+		Compiled: j.Compiled, CompiledSolution: j.CompiledSolution,
 		First: j.First, Runs: j.Runs, Draw: j.Draw, Debug: j.Debug, Lean: true,
 	}
 	if own, ok := added.Of(j.Exercise); ok {

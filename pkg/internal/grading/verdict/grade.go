@@ -179,6 +179,7 @@ func (g *Grader) judgeCells(ctx context.Context, cells []cell, e *exercise.Exerc
 	job := sandbox.Job{Exercise: e, WASM: wasm, Compiled: g.Workshop.Compiled(), EventTime: g.EventTime, TotalTime: g.TotalTime, Draw: g.Draw, Debug: g.Debug, Secret: g.Secret}
 	replaysPublicRun := g.Seed != 0 && g.Seed < exercise.Hidden
 	if g.Secret != "" && e.Asks() && !replaysPublicRun {
+		job.CompiledSolution = g.Workshop.CompiledSolutions()
 		if job.Solution, err = g.solutions.compiled(ctx, g.Workshop, e); err != nil {
 			return notJudged(e, err), nil
 		}
