@@ -42,9 +42,14 @@ func (p *Program) take() (*instance, error) {
 	return i, err
 }
 
-// give takes an instance back. One that has grown cannot become a newborn again.
+// give takes an instance back. It is used again only if its memory has a newborn's size, so
+// that each boot can grow by the same amount, and finds zeros there.
 func (p *Program) give(ctx context.Context, i *instance) {
-	if i.failed || p.born == nil || i.memory() != len(p.born.memory) {
+	usable := !i.failed && p.born != nil
+	if usable && i.memory() > len(p.born.memory) {
+		i.linear.shrink(i.module.Memory(), len(p.born.memory))
+	}
+	if !usable || i.memory() != len(p.born.memory) {
 		i.close(ctx)
 		return
 	}

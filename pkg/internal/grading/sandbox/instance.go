@@ -19,6 +19,7 @@ import (
 // instance is one boot of one node: a memory of its own.
 type instance struct {
 	module           api.Module
+	linear           *linearMemory // backs the module's memory
 	inbuf, reset, ev api.Function
 	function         api.Function // calls a function of the submission
 	address          uint32       // of the guest's input buffer
@@ -42,7 +43,11 @@ func (p *Program) newInstance(ctx context.Context, start ...string) (*instance, 
 		WithWalltime(i.clock.wall, sys.ClockResolution(1000)).
 		WithNanotime(i.clock.nano, sys.ClockResolution(1000)).
 		WithNanosleep(i.clock.sleep)
-	module, err := p.runtime.InstantiateModule(experimental.WithMemoryAllocator(ctx, &p.memories), p.module, config)
+	allocator := experimental.MemoryAllocatorFunc(func(_, _ uint64) experimental.LinearMemory {
+		i.linear = p.memories.allocate()
+		return i.linear
+	})
+	module, err := p.runtime.InstantiateModule(experimental.WithMemoryAllocator(ctx, allocator), p.module, config)
 	if err == nil && module.IsClosed() {
 		err = sys.NewExitError(0) // wazero takes a clean exit for a success
 	}

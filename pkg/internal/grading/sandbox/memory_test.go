@@ -7,12 +7,12 @@ import (
 
 func TestPooledMemoryIsZero(t *testing.T) {
 	var pool memoryPool
-	first := pool.Allocate(0, 0)
+	first := pool.allocate()
 	used := first.Reallocate(8)
 	copy(used, "a secret")
 	first.Free()
 	first.Free()
-	second, third := pool.Allocate(0, 0), pool.Allocate(0, 0)
+	second, third := pool.allocate(), pool.allocate()
 	copy(second.Reallocate(4), "me")
 	copy(third.Reallocate(8), "a fellow")
 	if grown := second.Reallocate(8); &grown[0] != &used[0] || string(grown) != "me\x00\x00\x00\x00\x00\x00" {
