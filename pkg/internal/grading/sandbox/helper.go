@@ -29,6 +29,7 @@ const helperMark = "FAULTLINE_SANDBOX_HELPER"
 type order struct {
 	Exercise, WASM, Compiled string
 	Solution                 string // its file; "": the recorded answers are right
+	CompiledSolution         string
 	Only                     []string
 	Key                      []byte // the stretched secret, or nil
 	First                    uint64
@@ -43,7 +44,7 @@ type order struct {
 // for each check. This is not done in package exercise, since submissions are
 // compiled with that, and would be with the checksum.
 func (o order) first(check string) uint64 {
-	if o.Key == nil || o.First > 0 {
+	if o.Key == nil {
 		return o.First
 	}
 	return exercise.Hidden + binary.BigEndian.Uint64(secret.Derive(o.Key, "seed "+check))%exercise.Hidden
@@ -106,7 +107,7 @@ func helpJudge(exercises []*exercise.Exercise) error {
 	p.box = box
 	s := exercise.Submission{Nodes: p.Nodes(e.Roles), Codes: p.Codes(e.Functions)}
 	if o.Solution != "" {
-		solution, err := loadFile(ctx, o.Solution, o.Compiled, false)
+		solution, err := loadFile(ctx, o.Solution, o.CompiledSolution, false)
 		if err != nil {
 			return fmt.Errorf("the solution: %v", err) // which is no fault of the submission's
 		}
