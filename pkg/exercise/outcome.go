@@ -1,6 +1,7 @@
 package exercise
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -16,6 +17,8 @@ type Outcome struct {
 	// Message says, for a failure, what happened: one or two sentences
 	// without the seed and the time, which the report adds.
 	Message string
+	// Expected is the demand that was broken, in one sentence. Empty: the check's Expect.
+	Expected string
 	// Hint names the mistake that shows like this, where the run tells. Empty:
 	// the exercise's Mistakes decide.
 	Hint string
@@ -90,11 +93,12 @@ func (c Check) failed(s Submission, o Options, seed uint64, seen Outcome) check.
 		result.Hint = "The same events did not lead to the same actions. A node must not depend on a map's order, the time of day, its own source of random numbers, or memory that is shared between nodes."
 		return result
 	}
+	expected := cmp.Or(outcome.Expected, c.Expect)
 	if len(again.trials) == 0 && outcome.Trace == nil && outcome.At == 0 {
-		failWithoutRun(&result, outcome.Message, c.Expect)
+		failWithoutRun(&result, outcome.Message, expected)
 	} else {
 		placeholders := again.reachedPlaceholders(outcome, len(s.Nodes), o.Steps, c.Name)
-		result.Fail(outcome.Message+again.lostWrite(outcome)+placeholders, c.Expect)
+		result.Fail(outcome.Message+again.lostWrite(outcome)+placeholders, expected)
 	}
 	return result
 }

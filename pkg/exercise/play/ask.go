@@ -15,23 +15,28 @@ func (s *Stage) Fail(at time.Duration, kind, format string, args ...any) {
 	s.Report(Wrong(at, kind, format, args...))
 }
 
+// Accuse makes a problem whose sentence begins with the name of Student, and blames its last step.
+func (s *Stage) Accuse(at time.Duration, kind, format string, args ...any) *Problem {
+	return Wrong(at, kind, "%s %s", s.name(s.Student), fmt.Sprintf(format, args...)).Blame(s.Student, LastStep)
+}
+
 // Report is Fail for a problem that has been made already, such as one that blames a process.
 func (s *Stage) Report(p *Problem) { s.Problem = cmp.Or(s.Problem, p) }
 
 // Failed says whether a problem was noted, or the run has broken down.
 func (s *Stage) Failed() bool { return s.Problem != nil || s.Trial.Broken() != nil }
 
-// Ask makes an actor send process 0 a message, and lets 5 ms pass. It returns the
-// first message that process 0 sends back on receiving this one; nil: none.
+// Ask makes an actor send Student a message, and lets 5 ms pass. It returns the
+// first message that Student sends back on receiving this one; nil: none.
 func (s *Stage) Ask(from sim.ID, message any) any {
 	asked, step := s.Now(), uint64(0)
-	s.Say(from, 0, message)
+	s.Say(from, s.Student, message)
 	s.Run(5 * time.Millisecond)
 	events := s.EventsFrom(s.read)
 	s.read += len(events)
 	for _, e := range events {
 		switch {
-		case e.At < asked || e.Node != 0 || e.Peer != from:
+		case e.At < asked || e.Node != s.Student || e.Peer != from:
 		case e.Kind == sim.EventDeliver:
 			step = e.Step
 		case e.Kind == sim.EventSend && e.Step == step:
@@ -54,14 +59,14 @@ func (s *Stage) Expect(from sim.ID, message, want any, kind, reason string) {
 	if several && right(answer) || !several && answer == want {
 		return
 	}
-	name, step := s.Trace().Name, s.lastReceived(0, 0)
+	name, step := s.Trace().Name, s.lastReceived(s.Student, 0)
 	if answer == nil {
-		s.Report(Wrong(s.Now(), "mute", "%s did not answer %s from %s.", name(0), brief(message), name(from)).Blame(0, step))
+		s.Report(Wrong(s.Now(), "mute", "%s did not answer %s from %s.", name(s.Student), brief(message), name(from)).Blame(s.Student, step))
 		return
 	}
 	kind = cmp.Or(kind, fmt.Sprintf("%T for %T", answer, want))
-	p := Wrong(s.Now(), kind, "%s answered %s from %s with %s, although %s.", name(0), brief(message), name(from), sim.Show(answer), reason)
-	s.Report(p.Blame(0, step))
+	p := Wrong(s.Now(), kind, "%s answered %s from %s with %s, although %s.", name(s.Student), brief(message), name(from), sim.Show(answer), reason)
+	s.Report(p.Blame(s.Student, step))
 }
 
 // lastReceived returns the last step since a time in which a process received a message that was

@@ -1,6 +1,7 @@
 // Package play judges runs in which some processes are a student's and the others
 // say lines that were written for them. A [Scenario] is a check; its Play directs
-// one run on a [Stage], and returns what went wrong.
+// one run on a [Stage], and returns what went wrong. A [Rule] judges the runs of
+// several checks.
 package play
 
 import (
@@ -28,6 +29,8 @@ type Problem struct {
 	At            time.Duration
 	Kind, Message string          // Kind is the Symptom of exercise.Outcome
 	Cause         *exercise.Cause // see Blame
+
+	expected string // what the broken rule says, if a rule has found the problem
 }
 
 // Wrong makes a problem; the message is one sentence, followed by any values that differ.
@@ -51,16 +54,21 @@ func (p *Problem) Blame(process sim.ID, step uint64) *Problem {
 type Repertoire struct {
 	Config    sim.Config // of every run, but for its Seed and Record
 	Runs      int        // of each check
-	Scenarios []Scenario
+	Scenarios []Scenario // in the order of the steps
+	Rules     []Rule
+	// Varied draws Stage.Student from the seed. It also makes both ends of a range common, in
+	// Stage.Between and in a uniform latency of Stage.Config.
+	Varied bool
 }
 
 // Checks are the scenarios as an exercise's checks.
 func (r Repertoire) Checks() []exercise.Check {
 	list := make([]exercise.Check, len(r.Scenarios))
 	for i, s := range r.Scenarios {
+		rules := r.rulesOf(i)
 		list[i] = exercise.Check{Name: s.Name, Points: s.Points, Expect: s.Expect, Runs: r.Runs,
 			Run: func(sub exercise.Submission, seed uint64, _ bool) exercise.Outcome {
-				return r.perform(i, seed, sub.Nodes)
+				return r.perform(i, rules, seed, sub.Nodes)
 			}}
 	}
 	return list
@@ -68,16 +76,21 @@ func (r Repertoire) Checks() []exercise.Check {
 
 // perform plays scenario i. The run is always recorded: plays read what the
 // processes send.
-func (r Repertoire) perform(i int, seed uint64, nodes exercise.Nodes) exercise.Outcome {
-	s := &Stage{Config: r.Config, Rand: sim.NewRand(seed<<8 | uint64(i)), Nodes: exercise.Nodes{}}
+func (r Repertoire) perform(i int, rules []Rule, seed uint64, nodes exercise.Nodes) exercise.Outcome {
+	s := &Stage{Config: r.Config, Rand: sim.NewRand(seed<<8 | uint64(i)), Nodes: exercise.Nodes{}, rules: rules}
 	maps.Copy(s.Nodes, nodes)
 	s.Config.Seed, s.Config.Record = seed, sim.Everything
-	p := r.Scenarios[i].Play(s)
+	if r.Varied {
+		s.vary()
+	}
+	s.Problem = r.Scenarios[i].Play(s)
+	s.ApplyRules()
 	if broken := s.Trial.Broken(); broken != nil {
 		return *broken
 	}
+	p := s.Problem
 	if p == nil {
 		return exercise.Outcome{Passed: true}
 	}
-	return exercise.Outcome{Message: p.Message, Symptom: p.Kind, At: p.At, Cause: p.Cause, Trace: exercise.Before(s.Trace(), p.At)}
+	return exercise.Outcome{Message: p.Message, Expected: p.expected, Symptom: p.Kind, At: p.At, Cause: p.Cause, Trace: exercise.Before(s.Trace(), p.At)}
 }

@@ -1,0 +1,52 @@
+package play
+
+import (
+	"fmt"
+	"slices"
+)
+
+// Rule is one demand of an exercise's text. It knows no scene, and judges the runs of
+// every check from its own step on, because a later step's code can break it.
+type Rule struct {
+	// From names the first check that applies the rule. If a later step replaces the rule,
+	// Until names the first check that no longer applies it.
+	From, Until string
+	// Says is the demand in one sentence, in the words of the step that states it. A
+	// failure shows it as what was expected.
+	Says string
+	// Watch reads the run so far, and returns the first violation or nil. It lets no time pass.
+	Watch func(*Stage) *Problem
+}
+
+// rulesOf returns the rules that apply in scenario i. A rule that names an unknown check panics.
+func (r Repertoire) rulesOf(i int) (rules []Rule) {
+	index := func(check string) int {
+		n := slices.IndexFunc(r.Scenarios, func(s Scenario) bool { return s.Name == check })
+		if n < 0 {
+			panic(fmt.Sprintf("play: a rule names the check %q, but no scenario has that name", check))
+		}
+		return n
+	}
+	for _, rule := range r.Rules {
+		replaced := rule.Until != "" && index(rule.Until) <= i
+		if index(rule.From) <= i && !replaced {
+			rules = append(rules, rule)
+		}
+	}
+	return rules
+}
+
+// ApplyRules judges the run so far by the check's rules. The earliest problem counts,
+// because later ones may be its consequences. The stage does this when a play returns, so a
+// play calls it only before it opens another run.
+func (s *Stage) ApplyRules() {
+	if s.Trial.Broken() != nil {
+		return
+	}
+	for _, rule := range s.rules {
+		if p := rule.Watch(s); p != nil && (s.Problem == nil || p.At < s.Problem.At) {
+			p.expected = rule.Says
+			s.Problem = p
+		}
+	}
+}

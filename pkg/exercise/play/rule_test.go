@@ -1,0 +1,88 @@
+package play
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+func TestRulesApplyFromTheirStepUntilTheyAreReplaced(t *testing.T) {
+	greets := func(name string, n int) Scenario {
+		return Scenario{Name: name, Expect: "It answers.", Play: func(s *Stage) *Problem {
+			s.Talk("Echo", &Cast{})
+			s.Ask(1, greeting{n})
+			if n == 100 {
+				return Wrong(s.Now(), "later", "this is only a consequence.")
+			}
+			return nil
+		}}
+	}
+	below := func(limit int) func(*Stage) *Problem {
+		return func(s *Stage) *Problem {
+			for out, g := range Outputs[greeting](s) {
+				if g.N >= limit {
+					return Wrong(out.At, "large", "the output is too large.")
+				}
+			}
+			return nil
+		}
+	}
+	r := Repertoire{
+		Config:    sim.Config{Nodes: 2},
+		Runs:      1,
+		Scenarios: []Scenario{greets("a", 5), greets("b", 5), greets("c", 5), greets("d", 5), greets("e", 100)},
+		Rules: []Rule{
+			{From: "b", Until: "d", Says: "Outputs are below 2.", Watch: below(2)},
+			{From: "d", Says: "Outputs are below 9.", Watch: below(9)},
+		},
+	}
+	var got []string
+	for _, c := range r.Checks() {
+		got = append(got, c.Judge(exercise.Submission{Nodes: nodes}, exercise.Options{}).Expected)
+	}
+	if want := []string{"", "Outputs are below 2.", "Outputs are below 2.", "", "Outputs are below 9."}; !slices.Equal(got, want) {
+		t.Errorf("the checks expected %q, want %q", got, want)
+	}
+}
+
+func TestOnlyAVariedStageDrawsIDsAndExtremes(t *testing.T) {
+	for varied, want := range map[bool][2]int{false: {1, 0}, true: {3, 2}} {
+		ids, ends := map[sim.ID]bool{}, map[time.Duration]bool{}
+		scene := func(s *Stage) *Problem {
+			s.Talk("Echo", &Cast{})
+			s.Expect(s.Others()[0], greeting{1}, greeting{2}, "", "2 follows 1")
+			ids[s.Student] = true
+			if d := s.Between(0, time.Hour); d%time.Hour == 0 {
+				ends[d] = true
+			}
+			return s.Problem
+		}
+		r := Repertoire{Config: sim.Config{Nodes: 3}, Runs: 60, Varied: varied, Scenarios: []Scenario{{Play: scene}}}
+		result := r.Checks()[0].Judge(exercise.Submission{Nodes: nodes}, exercise.Options{})
+		if !result.Passed || [2]int{len(ids), len(ends)} != want {
+			t.Errorf("varied %t: the IDs are %v, and the ends %v. %s", varied, ids, ends, result.Message)
+		}
+	}
+}
+
+func TestStaggeredServersStartOnceAtDifferentTimes(t *testing.T) {
+	var starts []time.Duration
+	r := Repertoire{Config: sim.Config{Nodes: 3}, Scenarios: []Scenario{{Play: func(s *Stage) *Problem {
+		s.Stagger(time.Second)
+		s.Open(nil, func(sim.ID) string { return "Echo" })
+		s.Run(2 * time.Second)
+		for _, e := range s.Events() {
+			if e.Kind == sim.EventStart {
+				starts = append(starts, e.At)
+			}
+		}
+		return nil
+	}}}}
+	r.Checks()[0].Run(exercise.Submission{Nodes: nodes}, 1, false)
+	if len(starts) != 3 || starts[0] == starts[1] || starts[1] == starts[2] || starts[2] > time.Second {
+		t.Errorf("the servers start at %v", starts)
+	}
+}
