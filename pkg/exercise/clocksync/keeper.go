@@ -29,15 +29,19 @@ var (
 var repertoire = play.Repertoire{
 	Config: sim.Config{Nodes: 1 + keepers, Names: []string{"server", "Ann", "Ben"}, Budget: sim.Budget{Events: 200_000}},
 	Runs:   20,
+	Varied: true,
+	Rules: []play.Rule{
+		{From: "smooth", Watch: slews, Says: "The clock never jumps, and no correction makes it run more than 1 % faster or slower."},
+	},
 	Scenarios: []play.Scenario{
 		{Name: "close", Points: 20, Play: staysClose, Expect: "From 10 s on, a drifting clock is never more than 5 ms off."},
-		{Name: "smooth", Points: 15, Play: slews, Expect: "From 10 s on, the clock is never more than 5 ms off; it never jumps, and no correction makes it run more than 1 % faster or slower."},
+		{Name: "smooth", Points: 15, Play: calmMinute, Expect: "From 10 s on, the clock is never more than 5 ms off; it never jumps, and no correction makes it run more than 1 % faster or slower."},
 		{Name: "storm", Points: 20, Play: weathersStorm, Expect: "From 10 s on, the clock is never more than 5 ms off, although three messages in ten are delayed and one in five is lost."},
 	},
 }
 
-// watch makes a run, and calls look after every step until it finds a problem.
-func watch(s *play.Stage, link sim.Link, length time.Duration, look func() *play.Problem) *play.Problem {
+// judgeClocks makes a run, and finds the first moment at which a clock is too far off.
+func judgeClocks(s *play.Stage, link sim.Link, length time.Duration) *play.Problem {
 	r := sim.NewRand(s.Config.Seed)
 	sign := func() time.Duration { return time.Duration(2*r.IntN(2) - 1) }
 	s.Config.Link = link
@@ -63,23 +67,13 @@ func watch(s *play.Stage, link sim.Link, length time.Duration, look func() *play
 	})
 	for s.Now() < length && s.Trial.Broken() == nil {
 		s.Run(step)
-		if p := look(); p != nil {
-			return p
-		}
-	}
-	return nil
-}
-
-// judgeClocks finds the first moment at which a clock is too far off.
-func judgeClocks(s *play.Stage, link sim.Link, length time.Duration) *play.Problem {
-	return watch(s, link, length, func() *play.Problem {
-		for id := sim.ID(1); id <= keepers && s.Problem == nil; id++ {
+		for id := sim.ID(1); id <= keepers; id++ {
 			if s.Now() >= ready && (s.ClockOf(id)-s.Now()).Abs() > Close {
 				return wrongClock(s, id)
 			}
 		}
-		return s.Problem
-	})
+	}
+	return nil
 }
 
 // staysClose lasts longer in one run of twenty, to find a keeper that stops asking.
@@ -88,57 +82,42 @@ func staysClose(s *play.Stage) *play.Problem {
 		s.Config.Budget.Events *= 5
 		return judgeClocks(s, calm, 5*time.Minute)
 	}
-	return judgeClocks(s, calm, time.Minute)
+	return calmMinute(s)
 }
 
-// weathersStorm gives Ben his later slow replies in streaks of ten, still three in ten. Chance
+func calmMinute(s *play.Stage) *play.Problem { return judgeClocks(s, calm, time.Minute) }
+
+// weathersStorm gives one keeper its later slow replies in streaks of ten, still three in ten. Chance
 // alone would rarely expose a keeper that believes the best of a few exchanges.
 func weathersStorm(s *play.Stage) *play.Problem {
+	unlucky := sim.ID(1 + s.Config.Seed%keepers)
 	for n := range uint64(200) {
 		delay := fast
 		if n%33 < 10 {
 			delay = slow
 		}
-		reply := sim.MessageName{From: Server, To: keepers, N: 40 + n}
+		reply := sim.MessageName{From: Server, To: unlucky, N: 40 + n}
 		s.Config.Decisions = append(s.Config.Decisions, sim.Decision{Message: reply, Delays: []time.Duration{s.Rand.Duration(delay)}})
 	}
 	return judgeClocks(s, storm, time.Minute)
 }
 
-// slews also judges each call of Adjust, since looking at the clock misses small jumps.
+// slews finds a correction that changes a clock's speed by more than 1 %. It reads the calls of
+// Adjust, since looking at the clock misses small jumps.
 func slews(s *play.Stage) *play.Problem {
-	keeper := s.Nodes["Keeper"]
-	s.Nodes["Keeper"] = func() sim.Node { return slewNode{keeper(), s} }
-	return judgeClocks(s, calm, time.Minute)
-}
-
-// slewNode runs a keeper with a slewEnv.
-type slewNode struct {
-	sim.Node
-	stage *play.Stage
-}
-
-func (n slewNode) Start(env sim.Env)              { n.Node.Start(slewEnv{env, n.stage}) }
-func (n slewNode) Timer(env sim.Env, name string) { n.Node.Timer(slewEnv{env, n.stage}, name) }
-func (n slewNode) Receive(env sim.Env, from sim.ID, message any) {
-	n.Node.Receive(slewEnv{env, n.stage}, from, message)
-}
-
-// slewEnv fails the run if a correction changes the clock's speed by more than 1 %.
-type slewEnv struct {
-	sim.Env
-	stage *play.Stage
-}
-
-func (e slewEnv) Adjust(by, over time.Duration) {
-	e.Env.Adjust(by, over)
-	if s := e.stage; by.Abs() > over/100+rounding {
-		how := fmt.Sprintf("over %v, which changes its speed by more than 1 %%", short(over))
-		if over == 0 {
-			how = "in one jump"
+	for _, e := range s.Events() {
+		if e.Kind != sim.EventClock {
+			continue
 		}
-		s.Report(play.Wrong(s.Now(), "jump", "%s adjusted the clock by %v %s.", s.Config.Names[e.ID()], short(by), how).Blame(e.ID(), play.LastStep))
+		if c := readCorrection(e); c.by.Abs() > c.over/100+rounding {
+			how := fmt.Sprintf("over %v, which changes its speed by more than 1 %%", short(c.over))
+			if c.over == 0 {
+				how = "in one jump"
+			}
+			return play.Wrong(e.At, "jump", "%s adjusted the clock by %v %s.", s.Config.Names[e.Node], short(c.by), how).Blame(e.Node, e.Step)
+		}
 	}
+	return nil
 }
 
 // wrongClock lets the run go on to see whether the keeper of the clock asks again.
@@ -166,18 +145,19 @@ func wrongClock(s *play.Stage, id sim.ID) *play.Problem {
 	return play.Wrong(now, symptom, "%s's clock is too far off, %s. Allowed error: %v. Yours: %v.", s.Config.Names[id], reason, Close, off).Blame(id, cause)
 }
 
-// correction says how far a call of Adjust misses the true time, and how long it takes.
-type correction struct{ miss, over time.Duration }
+// correction is a call of Adjust, and how far it misses the true time.
+type correction struct{ by, over, miss time.Duration }
 
 func readCorrection(e sim.Event) correction {
 	var byText, overText string
 	_, _ = fmt.Sscanf(e.Text, show.ClockAdjusted, &byText, &overText)
 	by, _ := time.ParseDuration(byText)
 	over, _ := time.ParseDuration(overText)
-	if over == 0 {
-		by = 0 // a step is already in e.Local
+	target := e.Local // a step is already in it
+	if over != 0 {
+		target += by
 	}
-	return correction{(e.Local + by - e.At).Abs(), over}
+	return correction{by, over, (target - e.At).Abs()}
 }
 
 // judgeCorrection says whether a clock's last correction was wrong, is too slow, or was too long ago.
