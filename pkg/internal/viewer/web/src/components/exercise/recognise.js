@@ -13,7 +13,7 @@ export const hasCheck = (source) => check.test(source);
  * Reports whether a text cell may be an answer whose cell has changed its type by accident.
  * @param {string} source
  */
-export const mayBeAnswer = (source) => /^(func|type|var|const) /m.test(source);
+export const mayBeAnswer = (source) => /^(#{1,6} )?(func|type|var|const) /m.test(source);
 
 /**
  * Returns the number, such as "04b", of the exercise whose cells have these texts, or "" if they
