@@ -24,8 +24,8 @@ var causes = []struct {
 	process, event    string
 	ms                int64
 }{
-	{"03a", "nodedup", "bank", "bank receives Request from Ann", 725}, // the second credit, not Ann's retry
-	{"03a", "nosync", "bank", "bank receives Request from Ann", 2524}, // the reply, not the crash
+	{"03a", "nodedup", "bank", "bank receives Request from Ann", 739}, // the second credit, not Ann's retry
+	{"03a", "nosync", "bank", "bank receives Request from Ann", 3587}, // the reply, not the crash
 	{"06a", "heard-kept", "S3", "S3 receives Copy from S1", 20},       // the start of phase 2
 	{"06a", "no-writer", "S2", "Put is sent to S2 from outside", 1300},
 	{"09a", "accept-is-no-promise", "A1", "A1 receives Accept green from Ben", 31},

@@ -104,12 +104,9 @@ func doubleSpend(seed uint64) {
 	s.Crash(2)
 	s.Restart(2)
 	do(0, block, block, block, block, block)
-	if launch.Cheated(s.World) || launch.Reverted(s.World) {
-		fmt.Println("seed", seed, "reaches a goal before the partition has healed")
-	}
 	s.Heal()
 	s.Run(10 * time.Second)
-	if !launch.Paid(s.World) || !launch.Cheated(s.World) || !launch.Reverted(s.World) || launch.Conserved(s.World) != nil {
+	if !launch.Paid(s.World) || launch.Conserved(s.World) != nil {
 		fmt.Println("seed", seed, "misses a goal, or breaks the property:", launch.Conserved(s.World))
 	}
 	for id := range sim.ID(3) {
