@@ -12,7 +12,7 @@ import sys
 import tempfile
 import time
 from collections.abc import Iterable
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from typing import Any
 
 from jupyter_client.blocking import BlockingKernelClient as Client
@@ -61,7 +61,7 @@ def send(
     metadata = {"cellId": cell, "deletedCells": deleted, "faultlineNotebook": notebook} if cell else {}
     message = client.session.msg("execute_request", content, metadata=metadata)
     if date:
-        message["header"]["date"] = datetime.now(timezone.utc).strftime(date)
+        message["header"]["date"] = datetime.now(UTC).strftime(date)
     client.shell_channel.send(message)
     return message["header"]["msg_id"]
 
