@@ -45,6 +45,8 @@ VSCODE = "./pkg/lab/vscode"
 COSTLY = "./pkg/internal/testkit/golden ./pkg/lab/toolchain ./pkg/consensus/etcdraft ./pkg/gossip"
 # The step full/exercises validates the same versions as this test, with its seeds and more, and in the sandbox.
 VALIDATION = "TestExercisesAreFinished"
+# This step needs a later release of Go than ours, so it runs only when one is added.
+ON_DEMAND = "full/newer-go"
 
 SUITES = {
     "run/tests": [
@@ -136,7 +138,8 @@ def is_called(step: str) -> bool:
     script, name = step.split("/")
     listed = subprocess.check_output([f".ci/{script}", "--list"], text=True)
     scripts = "".join(Path(".ci", file).read_text(encoding="utf-8") for file in (script, "speed"))
-    return f'"{name}"' in listed and f".ci/tests.py {step} " in scripts
+    is_listed = f'"{name}"' in listed or step == ON_DEMAND
+    return is_listed and f".ci/tests.py {step} " in scripts
 
 
 def list_tests() -> None:
