@@ -81,6 +81,8 @@ func transcript(a sessionAnswer, exact bool) string {
 			text, _, _ = strings.Cut(text, "\n")
 			if status := exited.FindStringSubmatch(text); status != nil && !exact {
 				kind, text = "stderr", status[1]+"\n"
+			} else if !exact && strings.HasPrefix(text, "exit status ") {
+				continue // GoNB has also printed it
 			} else if !exact {
 				text = "…"
 			}
@@ -136,7 +138,7 @@ func TestLessonsRunInStockGoNB(t *testing.T) {
 			}
 			for i, cell := range n.CodeCells() {
 				a := stock.ask("execute", cell.Source)
-				// GoNB calls a cell "ok" even if its program has failed.
+				// GoNB calls a cell "ok" even if its shell command has failed.
 				if a.Status != "ok" || strings.Contains(a.Text, "exit status") {
 					t.Fatalf("code cell %d fails: %.700s", i+1, a.Text)
 				}
