@@ -2,6 +2,7 @@ package sandbox
 
 import (
 	"bytes"
+	"context"
 	"fmt"
 	"testing"
 	"time"
@@ -41,10 +42,10 @@ func (*Smuggler) Receive(sim.Env, sim.ID, any) { panic("a failure") }
 func (*Smuggler) Timer(sim.Env, string)        {}
 `
 
-// TestBootsAreAlike holds what instances share to nothing.
-func TestBootsAreAlike(t *testing.T) {
-	sample.Slow(t)
-	wasm, err := workshop(t).Build(t.Context(), Source{Code: []byte(smuggler), Roles: []string{"Smuggler"}})
+// loadedProgram builds and loads a program, which is closed when the test ends.
+func loadedProgram(t *testing.T, source Source) *Program {
+	t.Helper()
+	wasm, err := workshop(t).Build(t.Context(), source)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -52,7 +53,14 @@ func TestBootsAreAlike(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer p.Close(t.Context())
+	t.Cleanup(func() { p.Close(context.Background()) })
+	return p
+}
+
+// TestBootsAreAlike holds what instances share to nothing.
+func TestBootsAreAlike(t *testing.T) {
+	sample.Slow(t)
+	p := loadedProgram(t, Source{Code: []byte(smuggler), Roles: []string{"Smuggler"}})
 	said := map[string]int{}
 	for range 3 {
 		world, err := sim.New(sim.Config{Nodes: 2, Seed: 1, Faults: []sim.Fault{
@@ -107,15 +115,7 @@ func (*Hoarder) Timer(sim.Env, string)        {}
 func TestAGrownInstanceIsUsedAgainAsNew(t *testing.T) {
 	sample.Slow(t)
 	roles := []string{"Hoarder"}
-	wasm, err := workshop(t).Build(t.Context(), Source{Code: []byte(hoarder), Roles: roles})
-	if err != nil {
-		t.Fatal(err)
-	}
-	p, err := Load(t.Context(), wasm, "")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer p.Close(t.Context())
+	p := loadedProgram(t, Source{Code: []byte(hoarder), Roles: roles})
 	used, sizes := map[*instance]bool{}, map[int]bool{}
 	for run := range 30 {
 		faults := []sim.Fault{sim.Crash(1*time.Second, 0), sim.Restart(2*time.Second, 0), sim.Crash(3*time.Second, 1), sim.Restart(4*time.Second, 1)}

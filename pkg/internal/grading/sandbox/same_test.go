@@ -34,16 +34,7 @@ func TestSameAsNative(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w := workshop(t)
-	wasm, err := w.Build(t.Context(), Source{Code: bytes.Replace(source, []byte("package sandbox"), []byte("package main"), 1), Roles: []string{"Busybody"}})
-	if err != nil {
-		t.Fatal(err)
-	}
-	p, err := Load(t.Context(), wasm, "")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer p.Close(t.Context())
+	p := loadedProgram(t, Source{Code: bytes.Replace(source, []byte("package sandbox"), []byte("package main"), 1), Roles: []string{"Busybody"}})
 	proxies := p.Nodes([]string{"Busybody"})
 	for seed := range uint64(20) {
 		native := played(t, seed, func(sim.ID) sim.Node { return &Busybody{} })
