@@ -210,12 +210,12 @@ func (w *walker) zip(path string, rest io.Reader, depth int) error {
 	if len(w.files) == before {
 		return errors.New("there is nothing in it")
 	}
-	last := slices.MaxFunc(archive.File, func(a, b *zip.File) int { return a.Modified.Compare(b.Modified) })
+	packed := slices.MaxFunc(archive.File, func(a, b *zip.File) int { return a.Modified.Compare(b.Modified) }).Modified
+	if packed.Year() <= 1980 { // the format's first year stands for no date
+		packed = time.Time{}
+	}
 	for _, f := range w.files[before:] {
-		f.packed = time.Time{}
-		if last.Modified.Year() > 1980 { // the format's first year stands for no date
-			f.packed = last.Modified
-		}
+		f.packed = packed
 	}
 	return nil
 }

@@ -205,7 +205,7 @@ func (b *Book) dateVersions(s *submission, stale map[pairing]bool) []Attempt {
 	files := slices.Concat(versions...)
 	switch {
 	case len(versions) == 0:
-		return b.laterVersion(s, times, downloads)
+		return b.laterVersion(s, times, len(downloads))
 	case len(versions) == 1 && len(times) == 1 && !slices.ContainsFunc(files, func(w *Attempt) bool { return !stale[w.pairing()] }):
 		for _, w := range files {
 			w.setRange(times[0], b.Now, staleSheet)
@@ -260,7 +260,7 @@ func worstOfEach(versions [][]*Attempt) (worst []*Attempt) {
 
 // laterVersion handles a worksheet whose time is after that of every file. If there is a
 // download for each time, the student has handed in the same files again.
-func (b *Book) laterVersion(s *submission, unused []time.Time, downloads [][]*Attempt) (lacking []Attempt) {
+func (b *Book) laterVersion(s *submission, unused []time.Time, downloads int) (lacking []Attempt) {
 	if len(unused) == 0 || b.isIrrelevant(s.files[0].owner) {
 		return nil
 	}
@@ -283,7 +283,7 @@ func (b *Book) laterVersion(s *submission, unused []time.Time, downloads [][]*At
 		}
 	}
 	isRecent := slices.ContainsFunc(s.files, func(w *Attempt) bool { return !w.isPackedBefore(last) })
-	if isRecent && len(downloads) >= len(known)+len(unused) {
+	if isRecent && downloads >= len(known)+len(unused) {
 		b.note("the worksheet lists a later submission by %s on %s, but the downloads have no new file, so the earlier time counts", b.nameOf(*first), rules.Minute(last))
 		return nil
 	}

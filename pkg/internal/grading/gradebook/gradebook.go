@@ -60,8 +60,7 @@ type Book struct {
 	linesOf     map[string][]int // the indexes into Times, by student or team
 
 	assigned []string // the exercises in which the class gets a result
-	rules    rules.Rules
-	course   rules.Course     // their index
+	course   rules.Course
 	ownCode  []rules.Exercise // the columns for questions on own code
 }
 
@@ -123,10 +122,7 @@ func (b *Book) Expect(exercise string) {
 	}
 }
 
-func (b *Book) updateRules() {
-	b.rules = b.stateRules()
-	b.course = b.rules.Index()
-}
+func (b *Book) updateRules() { b.course = b.stateRules().Index() }
 
 // Term returns a student's dates in an exercise.
 func (b *Book) Term(student, exercise string) rules.Term { return b.course.Term(student, exercise) }
@@ -136,7 +132,7 @@ func (b *Book) IsAssigned(exercise string) bool { return slices.Contains(b.assig
 
 // Grades returns the grades of the present students, and of strangers who have handed in work.
 func (b *Book) Grades(marks []rules.Mark) []rules.Grade {
-	policy := b.rules
+	policy := b.course.Rules
 	policy.Marks = marks
 	attempts := convert.All(b.Attempts, func(w Attempt) rules.Attempt { return w.Attempt })
 	return slices.DeleteFunc(append(rules.Grades(policy, attempts), b.ownCodeGrades(marks)...), func(g rules.Grade) bool {
@@ -155,7 +151,7 @@ type Doubt struct {
 
 // Doubts returns the attempts whose points or time may be wrong, unless points by hand replace their grades.
 func (b *Book) Doubts(marks []rules.Mark) (doubts []Doubt) {
-	policy := b.rules
+	policy := b.course.Rules
 	policy.Marks = marks
 	course := policy.Index()
 	for _, w := range b.Attempts {

@@ -34,6 +34,6 @@ func (b *Book) ownCodeGrades(marks []rules.Mark) []rules.Grade {
 	if !slices.ContainsFunc(marks, func(m rules.Mark) bool { return b.TakesOwnCode(m.Exercise) }) {
 		return nil
 	}
-	grades := rules.Grades(rules.Rules{Students: b.rules.Students, Exercises: b.ownCode, Marks: marks, Now: b.Now}, nil)
+	grades := rules.Grades(rules.Rules{Students: b.course.Rules.Students, Exercises: b.ownCode, Marks: marks, Now: b.Now}, nil)
 	return slices.DeleteFunc(grades, func(g rules.Grade) bool { return g.Results[0].ByHand == "" })
 }

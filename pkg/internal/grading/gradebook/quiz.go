@@ -202,7 +202,7 @@ func NamesAuthor(o collect.Origin, author quiz.Student) bool {
 }
 
 // WithholdsKey reports whether the answers to the graded quiz must not be shown yet, and says why.
-func (b *Book) WithholdsKey() bool { return WithholdsKey(b.rules, &b.Notices) }
+func (b *Book) WithholdsKey() bool { return WithholdsKey(b.course.Rules, &b.Notices) }
 
 // WithholdsKey is [Book.WithholdsKey] for any rules.
 func WithholdsKey(policy rules.Rules, notices *rules.Notices) bool {

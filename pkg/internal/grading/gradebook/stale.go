@@ -30,14 +30,17 @@ func (w *Attempt) pairing() pairing {
 // staleSheets returns the pairings whose worksheet is older than the download: it lacks one of the
 // submissions, or its file was saved before the zip was made.
 func staleSheets(submissions []*submission) map[pairing]bool {
-	stale := map[pairing]bool{}
+	stale, saved := map[pairing]bool{}, map[string]os.FileInfo{}
 	for _, s := range submissions {
 		for _, w := range s.files {
+			p := w.pairing()
+			if saved[p.sheet] == nil {
+				saved[p.sheet], _ = os.Stat(p.sheet) // a file without a time is no evidence
+			}
 			isUnlisted := len(s.times) == 0 && !slices.ContainsFunc(w.rows, func(r row) bool { return r.Reopened || r.Draft || isUnreadable(r) })
-			info, err := os.Stat(w.rows[0].sheet.Path)
-			isSavedEarlier := err == nil && info.ModTime().Add(anyZone).Before(w.Submission.Packed)
+			isSavedEarlier := saved[p.sheet] != nil && saved[p.sheet].ModTime().Add(anyZone).Before(w.Submission.Packed)
 			if isSavedEarlier || isUnlisted && w.Submission.Kind == collect.Work && !w.IsShared {
-				stale[w.pairing()] = true
+				stale[p] = true
 			}
 		}
 	}
