@@ -1,10 +1,15 @@
 package course
 
 import (
+	"errors"
+	"io/fs"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
+
+	"go.yaml.in/yaml/v3"
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
@@ -17,36 +22,20 @@ import (
 )
 
 // amendment is a text that the step of a check adds to an earlier function, and what stood there before.
-type amendment struct{ check, text, before string }
+type amendment struct{ Check, Text, Before string }
 
-// amendments has those of each exercise whose unfinished answers are tested, the latest step first.
-var amendments = map[string][]amendment{
-	"02a-failure-detector": {
-		{"adapt", "p.Patience = min(p.Patience+500*time.Millisecond, 8*time.Second)", ""},
-		{"loss", "Patience: time.Second", "Patience: 150 * ms"},
-	},
-	"03a-exactly-once": {
-		{"client-crash", "env.Disk().Put(\"memory\", c.Memory)\n\tenv.Disk().Sync()", ""},
-		{"bank-crash", "env.Disk().Sync()", ""},
-		{"loss", "receipt, found := s.find(env.Disk(), from, request.Number)", "_, receipt := env.Disk().Bounds(exactlyonce.Ledger)\nfound := false"},
-		{"loss", `env.SetTimer("retry", 200*time.Millisecond)`, ""},
-		{"loss", "len(c.Waiting) == 0 || c.Waiting[0].Number != reply.Number", "false"},
-	},
-	"04a-clock-sync": {
-		{"storm", "offset.Bound > 2*time.Millisecond", "false"},
-		{"smooth", "200 * offset.By.Abs()", "time.Duration(0)"},
-	},
-	"10a-raft-election": {
-		{"memory", "s.save(env)", ""},
-		{"stand", "s.VotedFor = from\n\t\ts.wait(env)", "s.VotedFor = from"},
-		{"log", " && s.upToDate(m)", ""},
-	},
-	"10b-raft-log": {
-		{"old-terms", " && s.term(n) == s.Term", ""},
-		{"commit", "s.advance(env)", ""},
-		{"apply", "s.commit(env, min(m.Commit, end))", ""},
-		{"conflict", "!s.matches(index, e.Term)", "_ = e; index > uint64(len(s.Log))"},
-	},
+// amendmentsOf reads those of an exercise, the latest step first. The file is missing if no step
+// changes an earlier function.
+func amendmentsOf(t *testing.T, e *exercise.Exercise) (list []amendment) {
+	_, folder, _ := strings.Cut(e.Package, "/pkg/")
+	data, err := os.ReadFile(filepath.Join("..", folder, layout.Versions, "unfinished.yaml"))
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	if err := errors.Join(err, yaml.Unmarshal(data, &list)); err != nil {
+		t.Fatal(err)
+	}
+	return list
 }
 
 // A check must not need what a later step asks for, whichever rules and faults it has.
@@ -55,22 +44,25 @@ func TestEachStepEarnsItsPointsBeforeTheNextIsWritten(t *testing.T) {
 	var list []submitted
 	due := map[string][]string{}
 	for _, e := range Exercises {
-		if amendments[e.Name] == nil {
+		if len(e.Roles) == 0 {
 			continue
 		}
-		var checks []string
-		for i, step := range steps.Of(e.Name) {
-			name := e.Name + "/" + step.Checks[0]
-			checks = slices.Concat(checks, step.Checks)
-			due[name] = checks
-			list = append(list, submitted{name, e, answeredUpTo(t, e, i)})
-		}
+		t.Run(e.Name, func(t *testing.T) { // only collects, so that one program judges all
+			var checks []string
+			for i, step := range steps.Of(e.Name) {
+				name := e.Name + "/" + step.Checks[0]
+				checks = slices.Concat(checks, step.Checks)
+				due[name] = checks
+				list = append(list, submitted{name, e, answeredUpTo(t, e, i)})
+			}
+		})
 	}
 	results := runNatively[[]check.Result](t, list, "return e.Try(s, exercise.Options{}).Results")
 	for name, checks := range due {
 		for _, c := range checks {
-			if !slices.ContainsFunc(results[name], func(r check.Result) bool { return r.Name == c && r.Passed }) {
-				t.Errorf("the answer up to %s does not pass %s", name, c)
+			i := slices.IndexFunc(results[name], func(r check.Result) bool { return r.Name == c })
+			if r := results[name][i]; !r.Passed {
+				t.Errorf("the answer up to %s does not pass %s: %s", name, c, r.Message)
 			}
 		}
 	}
@@ -91,13 +83,13 @@ func answeredUpTo(t *testing.T, e *exercise.Exercise, step int) []byte {
 	}
 	end := slices.IndexFunc(n.Cells, isCheck)
 	n.Cells = slices.Concat(n.Cells[:end], blank.Cells[slices.IndexFunc(blank.Cells, isCheck):])
-	for _, a := range amendments[e.Name] {
-		if !slices.ContainsFunc(read(release.Solutions).Cells, func(c *notebook.Cell) bool { return strings.Contains(c.Source, a.text) }) {
-			t.Fatalf("the solution of %s no longer has %q", e.Name, a.text)
+	for _, a := range amendmentsOf(t, e) {
+		if !slices.ContainsFunc(read(release.Solutions).Cells, func(c *notebook.Cell) bool { return strings.Contains(c.Source, a.Text) }) {
+			t.Fatalf("the solution of %s no longer has %q", e.Name, a.Text)
 		}
-		if all.OfCheck(a.check) > step {
+		if all.OfCheck(a.Check) > step {
 			for _, c := range n.Cells[:end] {
-				c.Source = strings.ReplaceAll(c.Source, a.text, a.before)
+				c.Source = strings.ReplaceAll(c.Source, a.Text, a.Before)
 			}
 		}
 	}
