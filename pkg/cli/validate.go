@@ -43,14 +43,14 @@ It writes the symptoms of each mistake to mistakes.json.`,
 			if holes {
 				return findHoles(cmd, list)
 			}
-			o := validate.Options{Seeds: 50, Hidden: true, Write: !full, Full: full}
+			o := validate.Options{Windows: 3, Seeds: 50, Write: !full, Full: full}
 			if full {
-				o.Seeds = 200
+				o.Windows, o.Seeds = 20, 0
 			}
 			return validateAll(cmd, list, o)
 		},
 	}
-	cmd.Flags().BoolVar(&full, "full", false, "judge in the sandbox, too, and with 600 seeds instead of 150; mistakes.json must be up to date")
+	cmd.Flags().BoolVar(&full, "full", false, "judge in the sandbox, too, and with 20 windows of seeds instead of 3; mistakes.json must be up to date")
 	cmd.Flags().BoolVar(&all, "all", false, "validate every exercise")
 	cmd.Flags().BoolVar(&holes, "holes", false, "change single statements of the right versions, and list the changes that no check notices")
 	cmd.MarkFlagsMutuallyExclusive("holes", "full")

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
 	"github.com/faultline-go/faultline/pkg/internal/course/version"
 	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
@@ -84,15 +83,10 @@ func (t *trial) jobs(versions []version.Version) []job {
 	return list
 }
 
-// trials are the verdicts on one submission: those of the public seeds first.
+// trials are the verdicts on one submission in each window, the public one first.
 type trials struct {
 	rounds   []round
 	problems []string
-}
-
-type round struct {
-	first    uint64
-	verdicts []sandbox.Verdict
 }
 
 // all judges the entries, on all cores.
@@ -117,19 +111,21 @@ func (t *trial) try(ctx context.Context, number int, e *entry) (out trials, err 
 			return out, err
 		}
 	}
-	runs, firsts := 0, []uint64{1}
+	runs := 0
 	if e.right() {
 		runs = t.options.Seeds
 	}
-	if t.options.Hidden || t.options.Full {
-		firsts = []uint64{1, 1001, exercise.Hidden}
-	}
-	for _, first := range firsts {
-		verdicts, err := t.natives.judge(ctx, number, runs, first)
+	var only []string
+	for window := range max(t.options.Windows, 1) {
+		first := firstSeed(window)
+		verdicts, err := t.natives.judge(ctx, number, runs, first, only...)
 		if err != nil {
 			return trials{problems: []string{fmt.Sprintf("Natively: %v.", err)}}, ctx.Err()
 		}
 		out.rounds = append(out.rounds, round{first, verdicts})
+		if window == 0 && e.version.Wrong() {
+			only = failed(verdicts) // the other checks would take most of the time
+		}
 	}
 	return out, nil
 }

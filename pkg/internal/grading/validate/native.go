@@ -100,14 +100,15 @@ func (n *natives) blame(said string) bool {
 	return len(places) > 0
 }
 
-// judge judges an entry. Runs and first are those of exercise.Options. An error is
-// of this entry.
-func (n *natives) judge(ctx context.Context, number, runs int, first uint64) ([]sandbox.Verdict, error) {
+// judge judges an entry with at least so many runs of each check. First and only are those
+// of exercise.Options. An error is of this entry.
+func (n *natives) judge(ctx context.Context, number, runs int, first uint64, only ...string) ([]sandbox.Verdict, error) {
 	if said := n.broken[number]; said != "" {
 		return nil, fmt.Errorf("it does not compile: %s", said)
 	}
 	var verdicts []sandbox.Verdict
-	if err := n.run(ctx, &verdicts, strconv.Itoa(number), strconv.Itoa(runs), strconv.FormatUint(first, 10)); err != nil {
+	args := []string{strconv.Itoa(number), strconv.Itoa(runs), strconv.FormatUint(first, 10)}
+	if err := n.run(ctx, &verdicts, append(args, only...)...); err != nil {
 		return nil, err
 	}
 	for i := range verdicts {

@@ -123,12 +123,11 @@ func (t *trial) finding(e *entry, judged trials, known *exercise.Exercise) Findi
 	f := Finding{Version: e.version.Name, Story: e.version.Story, Problems: judged.problems}
 	for i, r := range judged.rounds {
 		results := t.explained(r.verdicts, known)
-		fails := failed(results)
 		say := func(format string, args ...any) {
 			f.Problems = append(f.Problems, fmt.Sprintf("Seeds from %d: ", r.first)+fmt.Sprintf(format, args...))
 		}
 		if i == 0 {
-			f.Fails = fails
+			f.Fails = failed(r.verdicts)
 		}
 		switch {
 		case e.right():
@@ -137,14 +136,14 @@ func (t *trial) finding(e *entry, judged trials, known *exercise.Exercise) Findi
 					say("%s fails, but must pass: %s Hint: %s", v.Name, v.Message, v.Hint)
 				}
 			}
-		case e.zero && len(fails) < len(results):
+		case e.zero && len(failed(r.verdicts)) < len(results):
 			say("it passes a check, but must fail all.")
-		case e.zero:
-		case !slices.Equal(fails, f.Fails):
-			say("it fails %s.", cmp.Or(strings.Join(fails, ", "), "nothing"))
-		default:
-			e.hints(results, known, i == 0, say)
+		case !e.zero && i == 0: // a secret's runs follow only checks that have passed, so nobody sees its other failures
+			e.hints(results, known, say)
 		}
+	}
+	if problem := escapes(judged.rounds); problem != "" && e.version.Wrong() {
+		f.Problems = append(f.Problems, problem)
 	}
 	return f
 }
@@ -163,12 +162,11 @@ func (t *trial) explained(verdicts []sandbox.Verdict, known *exercise.Exercise) 
 	return results
 }
 
-// hints says where a wrong version does not fail, or is given another mistake's hint. With
-// the public seeds, a mistake whose failure is specific must get its own.
-func (e *entry) hints(results []check.Result, known *exercise.Exercise, public bool, say func(string, ...any)) {
+// hints says where a wrong version is given another mistake's hint. A mistake whose failure
+// is specific must get its own.
+func (e *entry) hints(results []check.Result, known *exercise.Exercise, say func(string, ...any)) {
 	first := slices.IndexFunc(results, func(r check.Result) bool { return !r.Passed })
 	if first < 0 {
-		say("it must fail a check, but does not.")
 		return
 	}
 	for _, r := range results {
@@ -181,16 +179,7 @@ func (e *entry) hints(results []check.Result, known *exercise.Exercise, public b
 	switch guess, guessed := strings.CutPrefix(r.Hint, live.Guess); {
 	case guessed && guess != e.version.Hint:
 		say("%s gives the hint of another mistake: %q. Give both one hint, or let the check's message tell them apart.", r.Name, guess)
-	case public && r.Hint == "" && slices.ContainsFunc(known.Mistakes, isSpecific):
+	case r.Hint == "" && slices.ContainsFunc(known.Mistakes, isSpecific):
 		say("%s must give its own hint, but gives none.", r.Name)
 	}
-}
-
-func failed(results []check.Result) (names []string) {
-	for _, r := range results {
-		if !r.Passed {
-			names = append(names, r.Name)
-		}
-	}
-	return names
 }

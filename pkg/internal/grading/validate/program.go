@@ -34,8 +34,8 @@ func FaultlineSubmission() faultlineExercise.Submission {
 }
 
 // program judges one of the submissions in its folders. Its arguments are the
-// number, how many runs judge each check (0: as the check says), and the first
-// seed; from exercise.Hidden on the solution answers the questions. Or they are
+// number, the least number of runs of each check, the first seed, and the checks unless
+// all are meant. From exercise.Hidden on, the solution answers the questions. Or they are
 // those that mutant.Verb says. Without arguments it prints the answers of all.
 func program(dir, task string, numbers []int) []byte {
 	var b strings.Builder
@@ -90,7 +90,10 @@ func main() {
 	if first >= exercise.Hidden {
 		s.Solution = offers["0"]().Codes
 	}
-	report := task.Exercise.Try(s, exercise.Options{Runs: runs, First: first})
+	for i, c := range task.Exercise.Checks {
+		task.Exercise.Checks[i].Runs = max(c.Runs, runs)
+	}
+	report := task.Exercise.Try(s, exercise.Options{First: first, Only: os.Args[4:]})
 	list := make([]verdict, len(report.Results))
 	for i, r := range report.Results {
 		list[i] = verdict{r, r.Symptom}

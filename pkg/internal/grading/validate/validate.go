@@ -28,12 +28,12 @@ const (
 
 // Options say how thoroughly an exercise is tried.
 type Options struct {
-	// Seeds is how many runs of each check a right version must pass.
+	// Windows is how many windows of seeds are tried. A window has the runs of one grading. The
+	// first is the public one, which is always tried, and the others are like a secret's.
+	Windows int
+	// Seeds is the least number of runs that a right version must pass in each check and window.
 	Seeds int
-	// Hidden repeats all runs twice, with seeds that no student sees.
-	Hidden bool
-	// Full implies Hidden, and tries everybody in the sandbox, too. Else only the
-	// solution is tried there.
+	// Full tries everybody in the sandbox, too. Else only the solution is tried there.
 	Full bool
 	// Write keeps the exercise's table of mistakes up to date. Else a table that
 	// is not is a problem.
