@@ -98,7 +98,7 @@ func (c Check) failed(s Submission, o Options, seed uint64, seen Outcome) check.
 		failWithoutRun(&result, outcome.Message, expected)
 	} else {
 		placeholders := again.reachedPlaceholders(outcome, len(s.Nodes), o.Steps, c.Name)
-		result.Fail(outcome.Message+again.lostWrite(outcome)+placeholders, expected)
+		result.Fail(outcome.Message+again.lostWrite(c, s, seed, outcome)+placeholders, expected)
 	}
 	return result
 }

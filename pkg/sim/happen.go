@@ -97,9 +97,12 @@ func (w *World) crash(p *process, kept *int) {
 	event := w.recorder.count()
 	w.record(Event{Kind: EventCrash, Node: p.id})
 	more, undone := p.rarely(), 0
-	if kept != nil {
+	switch {
+	case w.log.Spares():
+		more.disk.sync(more.disk.written())
+	case kept != nil:
 		undone = more.disk.cut(min(*kept, more.disk.made(w.now)))
-	} else {
+	default:
 		undone = more.disk.crash(w.now, chanceOf(p.diskLaw().Torn), &more.diskRand)
 	}
 	if w.log != nil {

@@ -3,7 +3,7 @@ package sim
 import "github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 
 // A world with a log tells the debugger which line caused each event. It takes the general
-// path for every event, which gives the same run as the fast one.
+// path for every event, which gives the same run as the fast one, unless the log spares writes.
 
 func init() {
 	lines.Attach = func(world any, log *lines.Log) { world.(*World).log = log }
@@ -49,7 +49,7 @@ func doLogged(p *process, e effect) {
 
 // mayWrite is effect for a change of a key or a log.
 func (p *process) mayWrite(method, name string) bool {
-	may := p.effect(method)
+	may := p.effect(method) || p.is(severed) && p.w.log.Spares()
 	if !may && p.w.log != nil {
 		p.w.log.Wrote(int(p.id), name, true)
 	}

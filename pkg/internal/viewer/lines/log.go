@@ -20,8 +20,13 @@ type Log struct {
 	Causes map[int]Place
 	// Losses are the crashes that have lost a write, in order.
 	Losses []Loss
+	// SpareFrom is the Number of the first crash that loses no write, or nil. From that crash on,
+	// a disk keeps even the writes that come after the crash in the interrupted event.
+	SpareFrom *int
 
 	handler *Handler
+	event   int             // that has called the latest handler
+	crashes int             // so far
 	writes  map[int][]Write // by process, since its last crash
 	omitted map[int][]Write // those that a crash has prevented
 }
@@ -46,16 +51,18 @@ type Action struct {
 // Write is a change of a key or a log on a disk.
 type Write struct {
 	Place
-	Name string
+	Name  string
+	event int // that has called the handler
 }
 
 // Loss is a crash, and the writes that it has undone or prevented.
 type Loss struct {
 	Process, Event int
+	Number         int // how many crashes came before it
 	At             time.Duration
 	Writes         []Write
-	// Rewritten is the time of the first later crash that new writes to all these names have survived, or 0.
-	Rewritten time.Duration
+	// Kept are the writes that have survived, of the event that made the first lost write.
+	Kept []Write
 }
 
 // NewLog returns an empty log to which a *sim.World reports from now on.
@@ -67,6 +74,7 @@ func NewLog(world any) *Log {
 
 // Begin notes that an event calls a handler.
 func (l *Log) Begin(event int) {
+	l.event = event
 	if l.Track {
 		l.handler, Current = &Handler{}, &Tracker{}
 		l.Handlers[event] = l.handler
@@ -111,24 +119,21 @@ func (l *Log) Wrote(process int, name string, prevented bool) {
 	if prevented {
 		to = l.omitted
 	}
-	to[process] = append(to[process], Write{l.Here(), name})
+	to[process] = append(to[process], Write{l.Here(), name, l.event})
 }
+
+// Spares reports whether the next crash must lose no write. The log may be nil.
+func (l *Log) Spares() bool { return l != nil && l.SpareFrom != nil && l.crashes >= *l.SpareFrom }
 
 // Crashed notes a crash that has undone a number of the process's latest writes.
 func (l *Log) Crashed(process, event int, at time.Duration, undone int) {
 	made := l.writes[process]
 	kept := max(len(made)-undone, 0)
-	isMissing := func(lost Write) bool {
-		return !slices.ContainsFunc(made[:kept], func(w Write) bool { return w.Name == lost.Name })
+	if lost := slices.Concat(made[kept:], l.omitted[process]); len(lost) > 0 {
+		together := slices.DeleteFunc(made[:kept], func(w Write) bool { return w.event != lost[0].event })
+		l.Losses = append(l.Losses, Loss{Process: process, Event: event, Number: l.crashes, At: at, Writes: lost, Kept: together})
 	}
-	for i, loss := range l.Losses {
-		if loss.Process == process && loss.Rewritten == 0 && !slices.ContainsFunc(loss.Writes, isMissing) {
-			l.Losses[i].Rewritten = at
-		}
-	}
-	if lost := append(made[kept:], l.omitted[process]...); len(lost) > 0 {
-		l.Losses = append(l.Losses, Loss{Process: process, Event: event, At: at, Writes: lost})
-	}
+	l.crashes++
 	delete(l.writes, process)
 	delete(l.omitted, process)
 }
