@@ -9,62 +9,12 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// leaders returns the Leader outputs so far, and notes a problem if two have the same
-// term.
+// leaders returns the Leader outputs so far.
 func leaders(s *play.Stage) (list []sim.Out) {
 	for out := range play.Outputs[Leader](s) {
-		for _, other := range list {
-			if other.Value == out.Value && s.Problem == nil {
-				wrong := play.Wrong(out.At, "two", "S%d and S%d have both output %s.", other.Node+1, out.Node+1, sim.Show(out.Value))
-				if other.Node == out.Node {
-					wrong.Message = fmt.Sprintf("S%d has output %s twice.", out.Node+1, sim.Show(out.Value))
-				}
-				wrong.Blame(out.Node, out.Step)
-				if second := secondVote(s); second != nil && second.At <= out.At {
-					wrong.Cause = second.Cause
-				}
-				s.Report(wrong)
-			}
-		}
 		list = append(list, out)
 	}
 	return list
-}
-
-// secondVote returns a problem if a server has voted twice in one term. A request for votes
-// counts as the candidate's own vote, unless it has sent that request to itself.
-func secondVote(s *play.Stage) *play.Problem {
-	votes, asksItself := map[ballot]sim.ID{}, map[ballot]bool{}
-	for _, e := range s.Events() {
-		b, choice := ballot{id: e.Node}, e.Node
-		switch m := e.Value.(type) {
-		case RequestVote:
-			b.term = m.Term
-			if e.Peer == e.Node {
-				asksItself[b] = true
-				if votes[b] == e.Node {
-					delete(votes, b)
-				}
-			}
-			if asksItself[b] {
-				continue
-			}
-		case Vote:
-			b.term, choice = m.Term, e.Peer
-			if !m.Granted {
-				continue
-			}
-		}
-		if e.Kind != sim.EventSend || b.term == 0 {
-			continue
-		}
-		if before, voted := votes[b]; voted && before != choice {
-			wrong := play.Wrong(e.At, "double", "S%d voted for both S%d and S%d in term %d.", e.Node+1, before+1, choice+1, b.term)
-			return wrong.Blame(e.Node, e.Step)
-		}
-		votes[b] = choice
-	}
-	return nil
 }
 
 // latest is the server that was elected last.
@@ -73,16 +23,6 @@ func latest(s *play.Stage) (id sim.ID) {
 		id = out.Node
 	}
 	return id
-}
-
-// heartbeats returns the heartbeats sent after the given time.
-func heartbeats(s *play.Stage, since time.Duration) (list []sim.Event) {
-	for _, e := range s.Events() {
-		if _, ok := e.Value.(Heartbeat); ok && e.Kind == sim.EventSend && e.At > since {
-			list = append(list, e)
-		}
-	}
-	return list
 }
 
 // expectLeader checks that a new leader is elected in time. The clause reason says why
@@ -120,11 +60,14 @@ func expectNoLeader(s *play.Stage, d time.Duration, kind, reason string) {
 func expectOneLeader(s *play.Stage) {
 	s.Heal()
 	s.Run(2 * time.Second)
-	from := s.Now()
+	s.News()
 	s.Run(500 * ms)
 	senders, leader := map[sim.ID]bool{}, latest(s)
 	culprit := leader
-	for _, e := range heartbeats(s, from) {
+	for _, e := range s.News() {
+		if _, ok := e.Value.(Heartbeat); !ok || e.Kind != sim.EventSend {
+			continue
+		}
 		senders[e.Node] = true
 		if e.Node != leader {
 			culprit = e.Node
@@ -134,7 +77,6 @@ func expectOneLeader(s *play.Stage) {
 		wrong := play.Wrong(s.Now(), fmt.Sprintf("%d leaders", n), "two seconds after the last fault, %d servers are sending heartbeats instead of one.", n)
 		s.Report(wrong.Blame(culprit, play.LastStep))
 	}
-	s.Report(secondVote(s))
 }
 
 // startFive has five servers start an election at the same moment, and waits for a
@@ -179,7 +121,7 @@ func failover(s *play.Stage) *play.Problem {
 func partition(s *play.Stage) *play.Problem {
 	startFive(s)
 	old, n := latest(s), len(leaders(s))
-	other := (old + 1) % servers
+	other := (old + 1 + sim.ID(s.Rand.IntN(servers-1))) % servers
 	s.Cut(old, other)
 	expectLeader(s, 2*time.Second, "stuck", fmt.Sprintf("the leader S%d was cut off together with S%d", old+1, other+1))
 	s.Run(s.Between(500*ms, 1500*ms))

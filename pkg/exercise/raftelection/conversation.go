@@ -2,28 +2,18 @@ package raftelection
 
 import (
 	"slices"
-	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// random names the scene that improvise plays.
-const random = "random"
-
-// conversation is a run in which actors talk to S1. A referee judges it afterwards.
+// conversation is a run in which actors talk to the student's server.
 type conversation struct {
 	*play.Stage
-	current uint64   // the term of S1, as far as the actors know
-	told    uint64   // the term of their latest message
-	stands  []uint64 // the terms in which it has asked for votes
-	scenes  []scene
-}
-
-// scene is a part of a conversation. Its name goes into the symptoms.
-type scene struct {
-	name string
-	from time.Duration
+	index, last uint64   // where the server's log ends at the start
+	current     uint64   // its term, as far as the actors know
+	told        uint64   // the term of their latest message
+	stands      []uint64 // the terms in which it has asked for votes
 }
 
 // termOf is 0 for a message that is not of the task, such as a pre-vote.
@@ -39,8 +29,8 @@ func termOf(message any) uint64 {
 	return 0
 }
 
-// startFollower makes S1 a server with three entries, the last two of term 2. The
-// others are actors, and the term is one of which S1 has not heard.
+// startFollower gives the student's server a log of a few entries. The others are actors,
+// and the term is one of which it has not heard.
 func startFollower(s *play.Stage) (c *conversation, actors []sim.ID, term uint64) {
 	c = &conversation{Stage: s, stands: []uint64{0}}
 	s.Talk("Server", &play.Cast{
@@ -56,37 +46,30 @@ func startFollower(s *play.Stage) (c *conversation, actors []sim.ID, term uint64
 			return nil
 		},
 	})
-	for i, term := range []uint64{1, 2, 2} {
-		s.Request(0, Entry{term, i + 1})
+	c.index, c.last = 3+s.Rand.Uint64N(3), 2+s.Rand.Uint64N(3)
+	for i := range c.index {
+		s.Request(s.Student, Entry{min(1+2*i, c.last), int(i) + 1})
 		s.Run(ms)
 	}
-	return c, s.Others(), 5 + s.Rand.Uint64N(20)
+	return c, s.Others(), 6 + s.Rand.Uint64N(20)
 }
 
 func (c *conversation) candidacy() uint64 { return c.stands[len(c.stands)-1] }
 
-func (c *conversation) begin(name string) { c.scenes = append(c.scenes, scene{name, c.Now()}) }
+// request is that of a candidate whose log ends as the server's did at the start.
+func (c *conversation) request(term uint64) RequestVote { return RequestVote{term, c.index, c.last} }
 
-func (c *conversation) sceneAt(at time.Duration) (name string) {
-	for _, s := range c.scenes {
-		if s.from <= at {
-			name = s.name
-		}
-	}
-	return name
-}
-
-// tell has the actors send S1 a message, one after the other.
+// tell has the actors send the server a message, one after the other.
 func (c *conversation) tell(message any, from ...sim.ID) {
 	for _, id := range from {
 		c.told = termOf(message)
 		c.current = max(c.current, c.told)
-		c.Say(id, 0, message)
+		c.Say(id, c.Student, message)
 		c.Run(4 * ms)
 	}
 }
 
-// awaitCandidacy gives S1 the time to start an election, and returns its term.
+// awaitCandidacy gives the server the time to start an election, and returns its term.
 func (c *conversation) awaitCandidacy() uint64 {
 	for n, i := len(c.stands), 0; i < 32 && len(c.stands) == n; i++ {
 		c.Run(10 * ms)
@@ -94,22 +77,21 @@ func (c *conversation) awaitCandidacy() uint64 {
 	return c.current
 }
 
-// reboot crashes S1 so many times. Then a very old request invites it to say its term.
+// reboot crashes the server so many times. Then a very old request invites it to say its term.
 func (c *conversation) reboot(times int) {
 	for range times {
-		c.Reboot(0)
+		c.Reboot(c.Student)
 	}
-	c.tell(RequestVote{Term: 1}, 1)
+	c.tell(RequestVote{Term: 1}, c.Other(1))
 }
 
-// improvise sends S1 messages of earlier, equal and later terms, with repeats and
+// improvise sends the server messages of earlier, equal and later terms, with repeats and
 // pauses. As among real servers, a candidate's log stays the same within a term,
-// and no term is won both by S1 and by another server.
+// and no term is won both by it and by an actor.
 func (c *conversation) improvise(crashes bool) {
-	c.begin(random)
-	requests, first, logTerm := map[ballot]RequestVote{}, c.current, uint64(2)
+	requests, first, logTerm := map[ballot]RequestVote{}, c.current, c.last
 	wins := func(term uint64) bool { return term <= first || term%5 < 3 }
-	actor := func() sim.ID { return sim.ID(1 + c.Rand.IntN(servers-1)) }
+	actor := func() sim.ID { return c.Other(1 + c.Rand.IntN(servers-1)) }
 	from := actor()
 	for range 250 {
 		if c.Rand.Bool(0.6) {
@@ -124,7 +106,7 @@ func (c *conversation) improvise(crashes bool) {
 			}
 			c.tell(requests[ballot{term, from}], from)
 		case n < 12 && !wins(term):
-			c.tell(Heartbeat{term}, sim.ID(1+term%4))
+			c.tell(Heartbeat{term}, c.Other(1+int(term%4)))
 		case n < 13 && wins(term) && slices.Contains(c.stands, term):
 			c.tell(Vote{term, true}, from)
 		case n < 15:
@@ -135,36 +117,16 @@ func (c *conversation) improvise(crashes bool) {
 			c.Run(c.Between(0, least))
 		case c.Rand.Bool(0.1):
 			logTerm = max(logTerm, term-2)
-			c.Request(0, Entry{Term: logTerm})
+			c.Request(c.Student, Entry{Term: logTerm})
 		default:
 			term = c.awaitCandidacy()
 			c.Run(c.Between(0, least))
 			if wins(term) {
 				c.tell(Vote{term, true}, from, actor())
 			} else if c.Rand.Bool(0.7) {
-				c.tell(Heartbeat{term}, sim.ID(1+term%4))
+				c.tell(Heartbeat{term}, c.Other(1+int(term%4)))
 				c.Run(c.Between(0, most))
 			}
 		}
 	}
-}
-
-// judge ends the conversation. Ignoring a refusal is the same as losing it, so S1 passes if
-// it keeps the rules under one assumption about when it does that. Otherwise the problem
-// comes from the assumption that fitted longest.
-func (c *conversation) judge() *play.Problem {
-	var problem *play.Problem
-	events, longest := c.Events(), -1
-	for _, roles := range [][]role{nil, {follower}, {leader}, {follower, leader}, {follower, candidate, leader}} {
-		r := referee{conversation: c, ignoresIn: roles}
-		n := r.readAll(events)
-		if r.violation == nil {
-			return c.Problem
-		}
-		if n > longest {
-			problem, longest = r.violation, n
-		}
-	}
-	c.Report(problem)
-	return c.Problem
 }

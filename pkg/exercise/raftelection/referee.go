@@ -2,8 +2,8 @@ package raftelection
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise/play"
@@ -20,7 +20,7 @@ type ballot struct {
 	id   sim.ID
 }
 
-// duty is a message or an output that S1 owes, and its deadline.
+// duty is a message or an output that the server owes, and its deadline.
 type duty struct {
 	value any
 	by    time.Duration
@@ -35,33 +35,34 @@ const (
 	leader
 )
 
-// referee reads the events of S1 in a conversation, and notes the first that breaks a rule.
+// referee reads the events of the student's server, and notes the first that breaks a demand.
 type referee struct {
-	*conversation
-	ignoresIn  []role        // in these roles, S1 is taken to ignore the term of a refusal
-	violation  *play.Problem // the first
+	*play.Stage
+	verdict
+	ignoresIn  []role // in these roles, the server is taken to ignore the term of a refusal
 	at         time.Duration
-	step       uint64 // the latest of S1
+	step       uint64 // its latest
 	highest    uint64 // no later term can be on its disk
 	promised   ballot // the latest vote that another server has heard of
 	promisedIn uint64 // the step of that vote
-	led        uint64 // the latest term in which S1 was elected
-	excused    bool   // S1 won during a pre-vote, and the task does not say what happens then
+	led        uint64 // the latest term in which it was elected
+	excused    bool   // it won during a pre-vote, and the task does not say what happens then
 	boot
 }
 
-// boot is what the referee knows of S1 since it last started.
+// boot is what the referee knows of the server since it last started.
 type boot struct {
 	ballot                 // its term, and its vote in that term
 	restarted bool         // the term that it remembers is not known yet
 	end       RequestVote  // where its log ends
 	asked     *RequestVote // not answered yet
 	asker     sim.ID
+	heard     sim.Event       // its latest message from another server
 	voters    map[sim.ID]bool // nil unless it is a candidate
 	role      role
 	voted     bool
 	deposedIn uint64        // the step in which it had to step down, if it has not stood since
-	owed      [servers]duty // by receiver; at 0 an output
+	owed      [servers]duty // by receiver; at its own ID, an output
 
 	// The election timeout was restarted at since, because of cause, and perhaps
 	// again at latest. A pre-vote is under way until preVote.
@@ -70,20 +71,15 @@ type boot struct {
 	causedIn               uint64 // the step of cause
 }
 
-// fail blames a step. Random scenes shorten a symptom "rule: detail" to the rule, so
-// that a mistake gets the same hint with any seed.
-func (r *referee) fail(step uint64, symptom, format string, args ...any) {
-	if scene := r.sceneAt(r.at); scene == random {
-		symptom, _, _ = strings.Cut(symptom, ":")
-	} else {
-		symptom += ", " + scene
-	}
+// fail notes a violation, and blames a step. The sentence begins with the server's name.
+func (r *referee) fail(d demand, step uint64, symptom, format string, args ...any) {
 	if !r.excused && r.violation == nil {
-		r.violation = play.Wrong(r.at, symptom, "S1 "+format+".", args...).Blame(0, step)
+		r.broken = d
+		r.violation = r.Accuse(r.at, symptom, format+".", args...).Blame(r.Student, step)
 	}
 }
 
-// readAll returns how many events S1 got through without a violation.
+// readAll returns how many events the server got through without a violation.
 func (r *referee) readAll(events []sim.Event) int {
 	for i, e := range events {
 		if r.read(e); r.violation != nil {
@@ -96,7 +92,10 @@ func (r *referee) readAll(events []sim.Event) int {
 
 func (r *referee) read(e sim.Event) {
 	r.advance(e.At)
-	if e.Node != 0 {
+	if e.Kind == sim.EventDrop && termOf(e.Value) == 0 {
+		r.latest = r.at // a lost pre-vote costs it another timeout
+	}
+	if e.Node != r.Student {
 		return
 	}
 	r.step = e.Step
@@ -107,6 +106,9 @@ func (r *referee) read(e sim.Event) {
 	case e.Kind == sim.EventStart:
 		r.restartTimeout("its start")
 	case e.Kind == sim.EventDeliver:
+		if termOf(e.Value) > 0 && e.Peer != e.Node {
+			r.heard = e
+		}
 		r.received(e.Peer, e.Value)
 	case e.Kind == sim.EventSend:
 		r.sent(e.Peer, e.Value)
@@ -121,20 +123,23 @@ func (r *referee) read(e sim.Event) {
 func (r *referee) advance(to time.Duration) {
 	if r.asked != nil && to > r.at {
 		if !r.restarted && r.mustGrant(*r.asked) {
-			r.fail(r.step, "vote: mute", "did not vote for S%d in term %d, although %s", r.asker+1, r.term, eligible)
+			r.fail(oneVote, r.step, "mute", "did not grant %s from S%d, although %s", sim.Show(*r.asked), r.asker+1, r.eligible())
 		}
 		r.asked = nil
 	}
 	for id, d := range r.owed {
-		if d.value != nil && to > d.by && id == 0 {
-			r.fail(d.step, "lead: unled", "has three of five votes, including its own, but has not output %s", sim.Show(d.value))
+		if d.value != nil && to > d.by && sim.ID(id) == r.Student {
+			r.fail(leading, d.step, "unled", "has three of five votes, including its own, but has not output %s", sim.Show(d.value))
 		} else if d.value != nil && to > d.by {
-			r.fail(d.step, "lead: silent", "did not send S%d its next %s in time", id+1, sim.Show(d.value))
+			r.fail(leading, d.step, "silent", "did not send S%d its next %s in time", id+1, sim.Show(d.value))
 		}
 	}
 	if r.cause != "" && r.role != leader && to > r.latest+most+roundTrip {
 		r.at = r.latest + most
-		r.fail(r.step, "timeout: late", "has not started an election within 300 ms of %s", r.cause)
+		if r.heard.At > r.latest {
+			r.fail(timeout, r.heard.Step, "delayed", "has not started an election within 300 ms of %s. It has received %s since, which must not restart its timeout", r.cause, sim.Show(r.heard.Value))
+		}
+		r.fail(timeout, r.step, "late", "has not started an election within 300 ms of %s", r.cause)
 	}
 	r.at = to
 }
@@ -144,8 +149,8 @@ func (r *referee) restartTimeout(cause string) {
 }
 
 func (r *referee) oweAll(message any) {
-	for id := 1; id < servers; id++ {
-		r.owed[id] = duty{message, r.at + roundTrip, r.step}
+	for n := 1; n < servers; n++ {
+		r.owed[r.Other(n)] = duty{message, r.at + roundTrip, r.step}
 	}
 }
 
@@ -157,8 +162,10 @@ func (r *referee) received(from sim.ID, message any) {
 		if r.role == leader {
 			r.cause, r.causedIn, r.deposedIn = "stepping down", r.step, r.step
 		}
+		if _, asks := message.(RequestVote); !asks || r.role != follower || r.at <= r.preVote {
+			r.latest = r.at // only a follower that is asked for its vote must keep its timeout
+		}
 		r.ballot, r.voters, r.role, r.owed = ballot{term, Nobody}, nil, follower, [servers]duty{}
-		r.latest = r.at
 		r.restarted = r.restarted && term <= r.highest
 		if r.restarted {
 			r.id = unknown
@@ -170,7 +177,7 @@ func (r *referee) received(from sim.ID, message any) {
 	case RequestVote:
 		r.asked, r.asker = &m, from
 	case Heartbeat:
-		if m.Term == r.term && (r.restarted || from == 0) {
+		if m.Term == r.term && (r.restarted || from == r.Student) {
 			r.latest = r.at // it may rightly ignore this one
 		} else if m.Term == r.term && r.role == candidate {
 			r.role, r.latest = follower, r.at // the next heartbeat is soon enough to restart the timeout
@@ -180,7 +187,7 @@ func (r *referee) received(from sim.ID, message any) {
 	case Vote:
 		if r.voters != nil && m == (Vote{r.term, true}) {
 			if r.voters[from] = true; len(r.voters) >= Majority && r.at > r.preVote {
-				r.owed[0] = duty{Leader{r.term}, r.at + roundTrip, r.step}
+				r.owed[r.Student] = duty{Leader{r.term}, r.at + roundTrip, r.step}
 			}
 		}
 	}
@@ -189,22 +196,24 @@ func (r *referee) received(from sim.ID, message any) {
 func (r *referee) sent(to sim.ID, message any) {
 	switch m := message.(type) {
 	case Vote:
-		if r.asked != nil {
+		if r.asked != nil && to == r.asker {
 			r.answered(to, *r.asked, m)
+		} else if r.asked != nil && m.Granted {
+			r.fail(oneVote, r.step, "unasked", "sent %s to S%d, although the request came from S%d", sim.Show(m), to+1, r.asker+1)
 		}
 	case RequestVote:
 		if r.voters == nil || m.Term != r.term {
 			r.stood(m)
 		}
-		if to == 0 && len(r.voters) == 1 {
+		if to == r.Student && len(r.voters) == 1 {
 			r.id = unknown
 		}
 		r.owed[to] = duty{}
 	case Heartbeat:
 		if m.Term != r.term || r.role != leader && len(r.voters) < Majority {
-			r.fail(cmp.Or(r.deposedIn, r.step), "lead: clinging", "has sent %s, although it is not the leader of that term, or has heard of a later one", sim.Show(m))
+			r.fail(leading, cmp.Or(r.deposedIn, r.step), "clinging", "has sent %s, although it is not the leader of that term, or has heard of a later one", sim.Show(m))
 		}
-		if to != 0 {
+		if to != r.Student {
 			r.owed[to] = duty{m, r.at + 100*ms, r.step}
 		}
 	default:
@@ -212,8 +221,10 @@ func (r *referee) sent(to sim.ID, message any) {
 	}
 }
 
-// eligible is why S1 must grant a request.
-const eligible = "its vote is unused, and the candidate's log is up to date"
+// eligible says why the server must grant a request.
+func (r *referee) eligible() string {
+	return fmt.Sprintf("its vote in that term is unused, and its own last entry has index %d and term %d", r.end.LastIndex, r.end.LastTerm)
+}
 
 func (r *referee) behind(m RequestVote) bool {
 	return cmp.Or(cmp.Compare(m.LastTerm, r.end.LastTerm), cmp.Compare(m.LastIndex, r.end.LastIndex)) < 0
@@ -227,13 +238,13 @@ func (r *referee) promise(b ballot) {
 	r.ballot, r.promised, r.promisedIn, r.voted, r.restarted = b, b, r.step, true, false
 }
 
-// forgottenIn returns the step of a vote that S1 must remember from before its crash, or else
-// the current step.
-func (r *referee) forgottenIn() uint64 {
-	if !r.voted && r.ballot == r.promised {
-		return cmp.Or(r.promisedIn, r.step)
+// orForgotten returns the demand and the current step, unless the server must remember its
+// vote from before a crash. Then it returns the demand of step 5, and the step of that vote.
+func (r *referee) orForgotten(d demand) (demand, uint64) {
+	if !r.voted && r.ballot == r.promised && r.promisedIn != 0 {
+		return durable, r.promisedIn
 	}
-	return r.step
+	return d, r.step
 }
 
 func (r *referee) answered(to sim.ID, m RequestVote, answer Vote) {
@@ -245,25 +256,26 @@ func (r *referee) answered(to sim.ID, m RequestVote, answer Vote) {
 		r.ballot = ballot{answer.Term, unknown}
 	}
 	r.restarted = false
-	step, when := r.forgottenIn(), ""
-	if step != r.step {
+	when := ""
+	d, step := r.orForgotten(oneVote)
+	if d == durable {
 		when = " before its crash"
 	}
 	switch {
-	case answer.Term < r.term && when != "":
-		r.fail(step, "vote: term", "has forgotten the term in which it voted before its crash. Expected Term: %d. Yours: %d", r.term, answer.Term)
+	case answer.Term < r.term && d == durable:
+		r.fail(d, step, "term", "has forgotten the term in which it voted before its crash. Expected Term: %d. Yours: %d", r.term, answer.Term)
 	case answer.Term != r.term || answer.Granted && m.Term < r.term:
-		r.fail(r.step, "vote: term", "answered a request of term %d with %s, although it had reached term %d", m.Term, sim.Show(answer), r.term)
+		r.fail(oneVote, r.step, "term", "answered a request of term %d with %s, although it had reached term %d", m.Term, sim.Show(answer), r.term)
 	case answer.Granted && r.id >= 0 && r.id != to:
-		r.fail(step, "vote: twice", "voted twice in term %d: for S%d%s, and then for S%d", r.term, r.id+1, when, to+1)
+		r.fail(d, step, "twice", "voted twice in term %d: for S%d%s, and then for S%d", r.term, r.id+1, when, to+1)
 	case answer.Granted && r.behind(m) && r.id == Nobody:
-		r.fail(r.step, "vote: log", "granted %s, although its own last entry has index %d and term %d", sim.Show(m), r.end.LastIndex, r.end.LastTerm)
+		r.fail(upToDate, r.step, "log", "granted %s, although its own last entry has index %d and term %d", sim.Show(m), r.end.LastIndex, r.end.LastTerm)
 	case !answer.Granted && r.mustGrant(m):
-		r.fail(r.step, "vote: refused", "refused S%d in term %d, although %s", to+1, r.term, eligible)
+		r.fail(oneVote, r.step, "refused", "refused %s from S%d, although %s", sim.Show(m), to+1, r.eligible())
 	case answer.Granted:
 		r.promise(ballot{r.term, to})
-		if to != 0 {
-			delete(r.voters, 0)
+		if to != r.Student {
+			delete(r.voters, r.Student)
 			r.restartTimeout("granting a vote")
 		}
 	}
@@ -274,32 +286,35 @@ func (r *referee) stood(m RequestVote) {
 	case r.role == leader && racing:
 		r.excused = true
 	case r.role == leader:
-		r.fail(r.causedIn, "timeout: leader", "has started an election although it is the leader")
+		r.fail(leading, r.causedIn, "leader stands", "has started an election although it is the leader")
 	case r.at < r.since+least && !racing:
-		r.fail(r.causedIn, "timeout: early", "has started an election only %v after %s. Expected timeout: 150 to 300 ms", (r.at - r.since).Truncate(ms), r.cause)
+		r.fail(timeout, r.causedIn, "early", "has started an election only %v after %s. Expected timeout: 150 to 300 ms", (r.at - r.since).Truncate(ms), r.cause)
 	case m.Term <= r.term:
-		r.fail(r.forgottenIn(), "vote: old term", "has started an election in term %d, although it had already reached term %d", m.Term, r.term)
+		d, step := r.orForgotten(timeout)
+		r.fail(d, step, "old term", "has started an election in term %d, although it had already reached term %d", m.Term, r.term)
 	case m.LastIndex != r.end.LastIndex || m.LastTerm != r.end.LastTerm:
-		r.fail(r.step, "vote: misreports", "has sent %s, but its last entry has index %d and term %d", sim.Show(m), r.end.LastIndex, r.end.LastTerm)
+		r.fail(timeout, r.step, "misreports", "has sent %s, but its last entry has index %d and term %d", sim.Show(m), r.end.LastIndex, r.end.LastTerm)
 	}
-	r.promise(ballot{m.Term, 0})
+	r.promise(ballot{m.Term, r.Student})
 	r.promised.id = unknown // a crash ends the candidacy, so its own vote counts only once it has won
-	r.voters, r.role, r.deposedIn = map[sim.ID]bool{0: true}, candidate, 0
+	r.voters, r.role, r.deposedIn = map[sim.ID]bool{r.Student: true}, candidate, 0
 	r.restartTimeout("its last election")
 	r.oweAll(m)
 }
 
 func (r *referee) elected(l Leader) {
 	if l.Term == r.led {
-		r.fail(r.step, "lead: again", "has output %s a second time", sim.Show(l))
+		r.fail(leading, r.step, "again", "has output %s a second time", sim.Show(l))
 	} else if l.Term != r.term {
-		r.fail(r.step, "lead: early", "has output %s, although its term is %d", sim.Show(l), r.term)
+		r.fail(leading, r.step, "early", "has output %s, although its term is %d", sim.Show(l), r.term)
 	} else if len(r.voters) < Majority {
-		r.fail(r.step, "lead: early", "became the leader of term %d without a majority. Votes needed: 3. Valid votes: %d", r.term, len(r.voters))
+		r.fail(leading, r.step, "early", "became the leader of term %d without a majority, after %s from S%d. Votes needed: 3. Valid votes: %d",
+			r.term, sim.Show(r.heard.Value), r.heard.Peer+1, len(r.voters))
 	}
-	if r.owed[1].value == nil { // the heartbeats may come before the output
+	if r.owed[r.Other(1)].value == nil { // the heartbeats may come before the output
 		r.oweAll(Heartbeat(l))
 	}
-	r.id, r.promised.id, r.cause, r.causedIn = 0, 0, "winning one", r.step
-	r.led, r.role, r.voters, r.owed[0], r.since = l.Term, leader, nil, duty{}, r.at
+	r.id, r.promised.id = r.Student, r.Student
+	r.cause, r.causedIn = "winning one", r.step
+	r.led, r.role, r.voters, r.owed[r.Student], r.since = l.Term, leader, nil, duty{}, r.at
 }

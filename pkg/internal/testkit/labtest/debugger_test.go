@@ -137,7 +137,7 @@ func (p *Page) findsOldVotes(t *testing.T, place, screenshot string) {
 		field("Votes")
 	}
 	p.Screenshot(screenshot + "-found")
-	if votes, _, _ := strings.Cut(field("Votes"), "was"); strings.Count(votes, "S1") < 2 {
+	if votes, _, _ := strings.Cut(field("Votes"), "was"); strings.Count(votes, "S2") < 2 {
 		t.Errorf("when the server stands again, its row Votes reads %q", field("Votes"))
 	}
 	if disk := evaluate[string](p, viewer+`.querySelector('[data-section="disk"]').innerText`); !printed || !strings.Contains(disk, "VotedFor") {
