@@ -28,8 +28,8 @@ var causes = []struct {
 	{"03a", "nosync", "bank", "bank receives Request from Ann", 3587}, // the reply, not the crash
 	{"06a", "heard-kept", "S3", "S3 receives Copy from S1", 20},       // the start of phase 2
 	{"06a", "no-writer", "S2", "Put is sent to S2 from outside", 1300},
-	{"09a", "accept-is-no-promise", "A1", "A1 receives Accept green from Ben", 31},
-	{"09a", "round-not-synced", "Ann", "Ann receives Propose red from outside", 0},
+	{"09a", "accept-is-no-promise", "A2", "A2 receives Accept green from Ann", 31},
+	{"09a", "round-not-synced", "Ben", "Ben receives Propose green from outside", 0},
 	{"12a", "no-sync", "V2", "V2 receives Prevote pink from V0", 416}, // the lock that it forgets
 	{"17a", "oldanswers", "S2", "S2 receives Letter from S4", 719},    // not S1, which waits
 	{"17a", "queues-first", "S2", "Say is sent to S2 from outside", 11},

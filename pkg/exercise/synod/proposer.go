@@ -1,241 +1,267 @@
 package synod
 
 import (
-	"fmt"
 	"slices"
+	"time"
 
-	"github.com/faultline-go/faultline/pkg/exercise/internal/backtrack"
+	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// attempt is one of Ann's attempts. All other processes follow a script.
-type attempt struct {
-	*play.Dialogue
-	n        uint64
-	proposal Accept // her latest, which she may repeat
+// script makes the acceptors, which are actors, reply to the proposer Student.
+type script struct {
+	*play.Stage
+	acceptors []sim.ID // in random order
+	n         uint64   // of the attempt that the script answers
 }
 
-// startAttempt gives Ann a value, blue, and waits for her first attempt. The acceptors
-// are in random order.
-func startAttempt(s *play.Stage) (a *attempt, acceptors []sim.ID) {
-	a = &attempt{Dialogue: s.Alone(ann, "Proposer")}
-	s.Request(ann, Propose{"blue"})
-	a.awaitNext()
-	return a, slices.DeleteFunc(a.Others, func(id sim.ID) bool { return id == ben })
+// startProposer gives a value to Ann or Ben, who is the only one to run the student's code.
+func startProposer(s *play.Stage, wish string) *script {
+	s.Student = anyProposer(s)
+	s.Talk("Proposer", &play.Cast{})
+	s.Request(s.Student, Propose{wish})
+	c := &script{Stage: s, acceptors: shuffled(s)}
+	c.awaitNext()
+	return c
 }
 
-// awaitNext waits for the next attempt.
-func (a *attempt) awaitNext() {
-	before := len(prepares(a.Stage, ann))
-	if !a.Within(1100*ms, func() bool { return len(prepares(a.Stage, ann)) > before }) {
-		wrong := play.Wrong(a.Now(), "idle", "Ann sent no Prepare for more than a second, although she has a value and nothing is chosen yet.")
-		a.Report(wrong.Blame(ann, backtrack.Sent[Prepare](a.Events(), ann)))
-		return
-	}
-	a.n = prepares(a.Stage, ann)[before].n
-	a.Said() // her Prepare
-}
-
-// expect gives Ann 2 ms, and wants that to be what she has sent or output since the
-// last time; nil: nothing. kind is the symptom of something else.
-func (a *attempt) expect(want any, kind, reason string) {
-	a.Run(2 * ms)
-	var said any
-	step := play.LastStep
-	for _, e := range a.Said() {
-		if e.Value != a.proposal || e.Value == want {
-			said, step = e.Value, e.Step
-			break
+// catchUp moves on to the latest attempt, and returns its number.
+func (c *script) catchUp() uint64 {
+	for _, e := range c.News() {
+		if m, ok := e.Value.(Prepare); ok && e.Kind == sim.EventSend && e.Node == c.Student {
+			c.n = m.N
 		}
 	}
-	if said == want {
-		if m, ok := said.(Accept); ok {
-			a.proposal = m
-		}
-		return
-	}
-	text := fmt.Sprintf("Ann reacted with %s, although %s.", sim.Show(said), reason)
-	if want != nil {
-		text += fmt.Sprintf(" Expected reaction: %s.", sim.Show(want))
-	}
-	switch m := said.(type) {
-	case nil:
-		kind, text = "waits", fmt.Sprintf("Ann did not react with %s, although %s.", sim.Show(want), reason)
-	case Prepare:
-		kind, text = "hasty", "Ann began a new attempt before she had waited 100 ms for the replies to her last one."
-		step = backtrack.Sent[Prepare](backtrack.Before(a.Events(), step), ann)
-	case Accept:
-		if want != nil {
-			kind = "asks for " + m.Value
-		}
-	}
-	a.Report(play.Wrong(a.Now(), kind, "%s", text).Blame(ann, step))
+	return c.n
 }
 
-// majority has Ann wait for the third promise, and then for the third Accepted. What
+func (c *script) awaitNext() {
+	n := c.n
+	c.Within(longest+100*ms, func() bool { return c.catchUp() != n })
+}
+
+// tell sends a reply from each of these acceptors, and leaves time for a reaction.
+func (c *script) tell(reply any, from ...sim.ID) {
+	for _, id := range from {
+		c.Say(id, c.Student, reply)
+	}
+	c.Run(3 * ms)
+}
+
+// majority has the proposer wait for the third promise, and then for the third Accepted. What
 // comes before these must not count. With every third seed an earlier attempt comes
-// to nothing, and answers to it come late.
+// to nothing, and replies to it come late.
 func majority(s *play.Stage) *play.Problem {
-	a, acceptors := startAttempt(s)
-	first, third := a.n, Promise{N: a.n}
-	outdated := s.Config.Seed%3 == 2
-	if outdated {
-		a.Tell(Promise{N: first}, acceptors[:3]...)
-		a.expect(Accept{first, "blue"}, "untrue", "three of five acceptors have promised")
-		a.Tell(Accepted{first}, acceptors[3:]...)
-		a.awaitNext()
-		third = Promise{a.n, first, "blue"}
+	wish, other, _ := colours(s)
+	c := startProposer(s, wish)
+	p, old, third := c.acceptors, uint64(0), Promise{N: c.n}
+	if s.Config.Seed%3 == 2 {
+		old = c.n
+		c.tell(Promise{N: old}, p[:3]...)
+		c.tell(Accepted{old}, p[3:]...)
+		c.awaitNext()
+		third = Promise{c.n, old, wish}
 	}
-	for _, phase := range []struct {
-		verb                             string
-		answer, third, fourth, old, want any
-		late                             []sim.ID // the senders of old; three of Accepted would prove a choice
-	}{
-		{"promised", Promise{N: a.n}, third, Promise{a.n, a.n - 1, "red"}, Promise{N: first}, Accept{a.n, "blue"}, acceptors[2:]},
-		{"accepted", Accepted{a.n}, Accepted{a.n}, Accepted{a.n}, Accepted{first}, Chosen{"blue"}, acceptors[3:]},
-	} {
-		reason := fmt.Sprintf("only two of five acceptors have %s number %d", phase.verb, a.n)
-		a.Tell(phase.answer, acceptors[:2]...)
-		a.expect(nil, "half", reason)
-		if outdated {
-			a.Tell(phase.old, phase.late...)
+	phase := func(reply, late, third any, lateFrom []sim.ID) {
+		c.tell(reply, p[:2]...)
+		if old > 0 {
+			c.tell(late, lateFrom...)
 		} else {
-			a.Tell(phase.answer, acceptors[0], acceptors[0])
+			c.tell(reply, p[0], p[0])
 		}
-		a.Run(25 * ms)
-		a.expect(nil, fmt.Sprintf("outdated: %v", outdated), reason)
-		a.Tell(phase.third, acceptors[2])
-		a.expect(phase.want, "untrue", fmt.Sprintf("three of five acceptors have %s number %d", phase.verb, a.n))
-		if _, chosen := phase.want.(Chosen); chosen {
-			a.proposal = Accept{} // she may no longer repeat it
-			a.Tell(phase.answer, acceptors[:3]...)
-			a.expect(nil, "copies", "she had already done so, and only duplicates have arrived since")
-		}
-		a.Tell(phase.fourth, acceptors[3])
-		a.expect(nil, "again", "she had already acted on the first three replies")
+		c.Run(25 * ms)
+		c.tell(third, p[2])
 	}
-	a.Tell(Promise{a.n, a.n - 1, "red"}, acceptors[3:]...) // a duplicate, and the slow fifth promise
-	a.Tell(Promise{N: a.n}, acceptors[0])
-	a.expect(nil, "late promise", "she had already output Chosen, and only late replies have arrived since")
-	a.Tell(Refuse{a.n, a.n + 1}, acceptors[4])
-	before := len(prepares(s, ann))
-	if s.Run(1100 * ms); len(prepares(s, ann)) > before {
-		wrong := play.Wrong(s.Now(), "restless", "Ann began another attempt after she had output Chosen.")
-		s.Report(wrong.Blame(ann, learnedIn(s, ann)))
-	}
-	a.expect(nil, "resends", "she had already output Chosen")
-	return s.Problem
+	late := Promise{c.n, c.n - 1, other}
+	phase(Promise{N: c.n}, Promise{N: old}, third, p[2:])
+	c.tell(late, p[3])
+	phase(Accepted{c.n}, Accepted{old}, Accepted{c.n}, p[3:]) // three old ones would prove a choice
+	c.tell(Accepted{c.n}, p[:4]...)
+	c.tell(late, p[3:]...)
+	c.tell(Promise{N: c.n}, p[0])
+	c.tell(Refuse{c.n, c.n + 1}, p[4])
+	s.Run(longest + 100*ms)
+	return nil
 }
 
 // highest has three acceptors report two values, one, or none. Two refusals
-// first make Ann's number high enough, and with some seeds that attempt fails.
+// first make the number high enough, and with some seeds that attempt fails.
 func highest(s *play.Stage) *play.Problem {
-	a, acceptors := startAttempt(s)
-	refusal := Refuse{a.n, a.n + 1}
-	if a.n <= 1000 {
-		a.Tell(Refuse{a.n, 1000}, acceptors[0])
-		a.Run(ms)
-		a.Tell(refusal, acceptors[1])
-		if a.awaitNext(); a.n <= 1000 {
-			wrong := play.Wrong(s.Now(), "below", "Ann was refused because 1000 had been promised, but her next number, %d, is not higher.", a.n)
-			s.Report(wrong.Blame(ann, backtrack.Received[Refuse](a.Events(), ann)))
-		}
+	wish, older, newer := colours(s)
+	c := startProposer(s, wish)
+	p, turn := c.acceptors, s.Config.Seed%10
+	refusals := []Refuse{{c.n, c.n + 1}, {c.n, c.n + 1000 + s.Rand.Uint64N(1000)}}
+	for i, which := range s.Rand.Perm(2) {
+		c.tell(refusals[which], p[i])
 	}
-	turn := s.Config.Seed % 10
+	c.awaitNext()
 	low := 3 + s.Rand.Uint64N(100)
 	high := low + 1 + s.Rand.Uint64N(100)
 	switch turn {
 	case 0, 1, 2, 4:
-		a.Tell(Promise{a.n, 900, "green"}, acceptors[4])
-		a.Tell(refusal, acceptors[1]) // a late duplicate
-		a.awaitNext()
-	case 9:
-		high = a.overtake(acceptors)
+		c.tell(Promise{c.n, 900, newer}, p[4])
+		c.tell(refusals[0], p[1]) // a late duplicate
+		c.awaitNext()
+	case 9: // a rival overtakes its Accept
+		high = c.n + 5000
+		c.tell(Promise{N: c.n}, p[:3]...)
+		c.tell(Refuse{c.n, high}, p[1])
+		c.awaitNext()
 	}
-	red, green, none := Promise{a.n, low, "red"}, Promise{a.n, high, "green"}, Promise{N: a.n}
-	told := [][]Promise{
-		{red, green, none}, {green, none, red}, {none, green, red}, {none, none, none}, {none, none, {a.n, 1, "green"}},
-		{red, red, green},                               // the commonest value is not the latest
-		{red, {a.n, high, "blue"}, none},                // the latest is her own wish
-		{{a.n, 21, "red"}, {a.n, 22, "green"}, none},    // two proposers in one round
-		{{a.n, 1, "green"}, {a.n, low, "green"}, green}, // under three numbers: not chosen yet
-		{none, green, none},
+	early, late, none := Accept{low, older}, Accept{high, newer}, Accept{}
+	reports := [][]Accept{
+		{early, late, none}, {late, none, early}, {none, late, early}, {none, none, none}, {none, none, {1, newer}},
+		{early, early, late},             // the commonest value is not the latest
+		{early, {high, wish}, none},      // the latest is its own wish
+		{{21, older}, {22, newer}, none}, // two proposers in one round
+		{{1, newer}, {low, newer}, late}, // under three numbers: not chosen yet
+		{none, late, none},
 	}[turn]
-	value := "green"
-	if turn == 3 || turn == 6 {
-		value = "blue"
+	promise := func() {
+		for i, m := range reports {
+			c.tell(Promise{c.n, m.N, m.Value}, p[i])
+		}
 	}
-	a.promise(told, acceptors, value)
-	if turn == 5 || turn == 7 { // her Accept is lost, and the next attempt finds the same
-		a.awaitNext()
-		a.promise(told, acceptors, value)
+	if promise(); turn == 5 || turn == 7 { // its Accept is lost, and the next attempt finds the same
+		c.awaitNext()
+		promise()
 	}
-	asked := a.asked(acceptors) // the last of these need not have promised
-	asked = asked[max(0, len(asked)-Majority):]
-	if turn == 8 {
-		a.acceptLate(asked, value)
-		return s.Problem
+	asked, accepted := c.asked(), Accepted{c.n}
+	if turn == 8 { // the replies come during the next attempt
+		c.awaitNext()
 	}
-	a.Tell(Accepted{a.n}, asked...)
-	a.expect(Chosen{value}, "untrue", "three of five acceptors have accepted "+value)
+	c.tell(accepted, asked[max(0, len(asked)-Majority):]...) // the last of these need not have promised
+	return nil
+}
+
+// asked returns the acceptors to which the proposer has sent this attempt's Accept.
+func (c *script) asked() []sim.ID {
+	return slices.DeleteFunc(slices.Clone(c.acceptors), func(id sim.ID) bool {
+		return !slices.ContainsFunc(c.Events(), func(e sim.Event) bool {
+			m, ok := e.Value.(Accept)
+			return ok && e.Kind == sim.EventSend && e.Peer == id && m.N == c.n
+		})
+	})
+}
+
+// numbers has both proposers try. One of them crashes in its first attempt, or just after the
+// one that jumps above a refusal, or after several. Old replies then arrive again.
+func numbers(s *play.Stage) *play.Problem {
+	var promised uint64
+	seed := s.Config.Seed
+	if seed%3 == 0 {
+		promised = 100 + s.Rand.Uint64N(100_000)
+	}
+	s.Student = anyProposer(s)
+	s.Open(&play.Cast{Answers: func(me, from sim.ID, message any) []play.Line {
+		if m, ok := message.(Prepare); ok && m.N < promised {
+			return []play.Line{{From: me, To: from, After: 2 * ms, Message: Refuse{m.N, promised}}}
+		}
+		return nil
+	}}, play.As("Proposer", ann, ben))
+	if effects := int(seed / 3 % 4); seed%3 == 1 && effects > 0 {
+		s.Apply(sim.CrashAfter(0, s.Student, effects))
+	}
+	c := &script{Stage: s, acceptors: shuffled(s)[:Majority]}
+	wish, rivals, next := colours(s)
+	s.Request(s.Student, Propose{wish})
+	s.Request(rivalOf(s.Student), Propose{rivals})
+	s.Run(30 * ms)
+	if promised > 0 {
+		s.Within(longest, func() bool { return c.catchUp() > promised })
+	}
+	if seed%3 < 2 {
+		s.Reboot(s.Student)
+		s.Request(s.Student, Propose{wish})
+	}
+	s.Run(3 * time.Second)
+	n := c.catchUp()
+	reply := func() {
+		c.tell(Promise{N: n}, c.acceptors...)
+		c.tell(Accepted{n}, c.acceptors...)
+	}
+	if seed%2 == 1 {
+		reply()
+	}
+	if seed%3 == 1 && seed%2 == 0 {
+		return nil
+	}
+	s.Reboot(s.Student)
+	if seed%2 == 1 {
+		reply()
+	} else if c.catchUp() > n { // it has begun an attempt without being asked to
+		c.tell(Promise{N: c.n}, c.acceptors...)
+	}
+	s.Request(s.Student, Propose{next})
+	s.Run(30 * ms)
+	return nil
+}
+
+// patience leaves both without replies, and compares the moments at which they try again.
+func patience(s *play.Stage) *play.Problem {
+	s.Student = anyProposer(s)
+	s.Open(&play.Cast{}, play.As("Proposer", ann, ben))
+	s.Request(ann, Propose{"red"})
+	s.Request(ben, Propose{"blue"})
+	s.Run(6 * time.Second)
+	if largecase.In(s.Config.Seed, 12) { // a wait that grows slowly needs time to pass the limit
+		s.Run(30 * time.Second)
+	}
+	var attempts [2][]sim.Event
+	for _, e := range s.Events() {
+		if _, ok := e.Value.(Prepare); ok && e.Kind == sim.EventSend && e.Node >= ann {
+			attempts[e.Node-ann] = append(attempts[e.Node-ann], e)
+		}
+	}
+	sameStep := func(a, b sim.Event) bool { return a.Step == b.Step }
+	anns, bens := slices.CompactFunc(attempts[0], sameStep), slices.CompactFunc(attempts[1], sameStep)
+	n := min(len(anns), len(bens))
+	if n < 6 || !slices.EqualFunc(anns[:n], bens[:n], func(a, b sim.Event) bool { return (a.At - b.At).Abs() < ms }) {
+		return nil
+	}
+	p := play.Wrong(anns[5].At, "lockstep", "Ann and Ben retried at the same moments five times in a row, so they could duel forever.")
+	return p.Blame(ann, anns[4].Step)
+}
+
+// together lets one proposer come when the other is done. With two seeds out of three only one
+// acceptor, Student, meets both, and with one of these it crashes in between.
+func together(s *play.Stage) *play.Problem {
+	p, first, delay := shuffled(s), anyProposer(s), s.Between(ms, 15*ms)
+	second := rivalOf(first)
+	s.Student = p[2]
+	s.Config.Link.Latency = sim.Constant(delay)
+	s.Config.Links = []sim.LinkRule{{From: p[2+s.Rand.IntN(3)], To: second, Link: sim.Link{Latency: sim.Constant(delay + 10*ms)}}}
+	if s.Config.Seed%3 > 0 {
+		s.AddFaults(sim.OneWay(0, sim.Group{first}, p[3:]), sim.OneWay(0, sim.Group{second}, p[:2]))
+	}
+	s.Open(nil, func(id sim.ID) string {
+		if id < Acceptors {
+			return "Acceptor"
+		}
+		return "Proposer"
+	})
+	s.Run(10 * ms)
+	wish, rivals, _ := colours(s)
+	propose(s, first, wish)
+	s.Run(s.Between(50*ms, 100*ms))
+	if s.Config.Seed%3 == 2 {
+		s.Reboot(s.Student)
+	}
+	propose(s, second, rivals)
+	s.Run(2 * time.Second)
 	return s.Problem
 }
 
-// acceptLate delays three Accepted until Ann's next attempt. She may ignore them, or output their value.
-func (a *attempt) acceptLate(acceptors []sim.ID, value string) {
-	n := a.n
-	a.awaitNext()
-	a.Tell(Accepted{n}, acceptors...)
-	a.Run(2 * ms)
-	for _, m := range play.Outputs[Chosen](a.Stage) {
-		if m.Value != value {
-			wrong := play.Wrong(a.Now(), "late", "Ann output %s after late replies to number %d, although she had proposed %s under that number.", sim.Show(m), n, value)
-			a.Report(wrong.Blame(ann, learnedIn(a.Stage, ann)))
-		}
+// propose gives a proposer a value, and waits until it has output Chosen.
+func propose(s *play.Stage, who sim.ID, value string) {
+	s.Request(who, Propose{value})
+	hasLearned := func(out sim.Out) bool {
+		_, ok := out.Value.(Chosen)
+		return ok && out.Node == who
 	}
-}
-
-// promise gives Ann three promises for this attempt. She must ask to accept the value.
-func (a *attempt) promise(told []Promise, acceptors []sim.ID, value string) {
-	for i := range told {
-		told[i].N = a.n
+	if !s.Within(8*time.Second, func() bool { return slices.ContainsFunc(s.Outputs(), hasLearned) }) {
+		p := play.Wrong(s.Now(), "nobody", "%s was given a value, but has not learned within 8 seconds which value is chosen.", s.Config.Names[who])
+		s.Report(p.Blame(who, play.LastStep))
 	}
-	a.Tell(told[0], acceptors[0])
-	a.Run(ms)
-	a.Tell(told[1], acceptors[1])
-	a.expect(nil, "half", "only two of five acceptors have promised")
-	a.Tell(told[2], acceptors[2])
-	a.expect(Accept{a.n, value}, "untrue", fmt.Sprintf("her promises report %s, %s and %s", reported(told[0]), reported(told[1]), reported(told[2])))
-}
-
-func reported(m Promise) string {
-	if m.Before == 0 {
-		return "nothing"
-	}
-	return fmt.Sprintf("%s (Before %d)", m.Value, m.Before)
-}
-
-// overtake lets Ann ask to accept blue, refuses that for a rival's number, which it
-// returns, and waits for her next attempt.
-func (a *attempt) overtake(acceptors []sim.ID) (rival uint64) {
-	rival = a.n + 5000
-	a.Tell(Promise{N: a.n}, acceptors[:3]...)
-	a.expect(Accept{a.n, "blue"}, "untrue", "three of five acceptors have promised")
-	a.Tell(Refuse{a.n, rival}, acceptors[1])
-	if a.awaitNext(); a.n <= rival {
-		wrong := play.Wrong(a.Now(), "below", "Ann's Accept was refused because %d had been promised, but her next number, %d, is not higher.", rival, a.n)
-		a.Report(wrong.Blame(ann, backtrack.Received[Refuse](a.Events(), ann)))
-	}
-	return rival
-}
-
-// asked are those of the acceptors to which Ann has sent this attempt's Accept.
-func (a *attempt) asked(acceptors []sim.ID) []sim.ID {
-	return slices.DeleteFunc(slices.Clone(acceptors), func(id sim.ID) bool {
-		return !slices.ContainsFunc(a.Events(), func(e sim.Event) bool {
-			m, ok := e.Value.(Accept)
-			return ok && e.Kind == sim.EventSend && e.Peer == id && m.N == a.n
-		})
-	})
 }
