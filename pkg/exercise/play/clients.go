@@ -14,9 +14,9 @@ type Clients struct {
 	Leads func(output any) (term uint64, ok bool)
 	// Ask is the request with a command.
 	Ask func(command int) any
-	// Applies reads a command and its place in the log from an output by which a
-	// server says that it has applied one. Only Finish needs it.
-	Applies func(output any) (index uint64, command int, ok bool)
+	// Applies reads a command from an output by which a server says that it has
+	// applied one. Only Finish needs it.
+	Applies func(output any) (command int, ok bool)
 	// Latest is the latest command given. They are 1, 2, 3 and so on.
 	Latest int
 }
@@ -70,8 +70,7 @@ func (c *Clients) Propose(n int, pause time.Duration) bool {
 }
 
 // Finish makes the network whole and gives one more command. All servers that are
-// up must apply it within a second, and whatever two servers have ever applied at
-// one place must be the same.
+// up must apply it within a second.
 func (c *Clients) Finish() {
 	s := c.Stage
 	s.Heal()
@@ -79,19 +78,6 @@ func (c *Clients) Finish() {
 	s.Run(1500 * time.Millisecond)
 	c.Propose(1, 0)
 	s.Within(time.Second, func() bool { return len(c.laggards()) == 0 })
-	first := map[uint64]sim.Out{}
-	for _, out := range s.Outputs() {
-		index, _, ok := c.Applies(out.Value)
-		if !ok {
-			continue
-		}
-		if was, known := first[index]; !known {
-			first[index] = out
-		} else if was.Value != out.Value {
-			p := Wrong(out.At, "parted", "%s has output %s, but %s had output %s.", s.name(out.Node), sim.Show(out.Value), s.name(was.Node), sim.Show(was.Value))
-			s.Report(p.Blame(out.Node, out.Step))
-		}
-	}
 	if list := c.laggards(); len(list) > 0 {
 		p := Wrong(s.Now(), "stuck", "%s has not applied command %d a second after the leader received it, although nothing has failed since.", s.name(list[0]), c.Latest)
 		s.Report(p.Blame(list[0], LastStep))
@@ -102,7 +88,7 @@ func (c *Clients) Finish() {
 func (c *Clients) laggards() (list []sim.ID) {
 	latest := map[sim.ID]int{}
 	for _, out := range c.Stage.Outputs() {
-		if _, command, ok := c.Applies(out.Value); ok {
+		if command, ok := c.Applies(out.Value); ok {
 			latest[out.Node] = command
 		}
 	}
@@ -112,6 +98,23 @@ func (c *Clients) laggards() (list []sim.ID) {
 		}
 	}
 	return list
+}
+
+// SameEntries returns a rule's Watch: all outputs of type T with the same index in the log are equal.
+func SameEntries[T comparable](index func(T) uint64) func(*Stage) *Problem {
+	return func(s *Stage) *Problem {
+		first := map[uint64]sim.Out{}
+		for out, entry := range Outputs[T](s) {
+			if was, known := first[index(entry)]; !known {
+				first[index(entry)] = out
+			} else if was.Value != out.Value {
+				p := Wrong(out.At, "parted", "%s has output %s, but %s had output %s.",
+					s.name(out.Node), sim.Show(out.Value), s.name(was.Node), sim.Show(was.Value))
+				return p.Blame(out.Node, out.Step)
+			}
+		}
+		return nil
+	}
 }
 
 // CommonPrefix is how many entries two logs share before they differ.

@@ -1,7 +1,6 @@
 package raftlog
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
@@ -23,7 +22,9 @@ var repertoire = play.Repertoire{
 		Disk:   sim.DiskLaw{Torn: 1},
 		Budget: sim.Budget{Events: 50_000},
 	},
-	Runs: 12,
+	Runs:   12,
+	Varied: true,
+	Rules:  rules,
 	Scenarios: []play.Scenario{
 		{Name: "match", Points: 15, Play: match, Expect: "A follower accepts entries if its log contains the preceding entry with the same term, and refuses them otherwise."},
 		{Name: "conflict", Points: 15, Play: conflict, Expect: "A follower deletes its own entries only where they conflict with the leader's, so an old message deletes nothing."},
@@ -43,73 +44,71 @@ func entries(first int, terms ...uint64) (list []Entry) {
 	return list
 }
 
-// startFollower makes S1 a follower of actors, and chooses their term.
-func startFollower(s *play.Stage) (actors []sim.ID, term uint64) {
-	s.Talk("Server", &play.Cast{})
-	return s.Others(), 5 + s.Rand.Uint64N(20)
-}
-
-// match sends S1 entries that fit its log and others that do not.
+// match sends entries that fit the follower's log and others that do not.
 func match(s *play.Stage) *play.Problem {
-	p, t := startFollower(s)
-	expect(s, p[0], AppendEntries{t, 0, 0, entries(10, 1, 1, 2), 0}, Appended{t, true, 3}, "timid", "every log matches at index 0")
-	expect(s, p[0], AppendEntries{t, 5, 2, entries(60, t), 0}, refusal(t, 5), "short", "it has only 3 entries")
-	expect(s, p[1], AppendEntries{t - 1, 3, 2, entries(50, t-1), 0}, refusal(t, 0), "obsolete", "a later term has begun")
-	expect(s, p[0], AppendEntries{t, 3, 2, entries(13, t), 0}, Appended{t, true, 4}, "lost", "it had confirmed entry 3, which is from term 2")
-	expect(s, p[0], AppendEntries{t, 4, t, nil, 0}, Appended{t, true, 4}, "lost", "it has just confirmed that entry")
-	expect(s, p[2], AppendEntries{t + 1, 3, 1, entries(40, t+1), 0}, refusal(t+1, 3), "unlike", "its entry 3 is from term 2")
-	expect(s, p[3], AppendEntries{t + 2, 1, t + 2, nil, 0}, refusal(t+2, 1), "unlike", "its entry 1 is from term 1")
+	h := startFollower(s)
+	t := h.term
+	h.tell(AppendEntries{t, 0, 0, entries(10, 1, 1, 2), 0})
+	h.tell(AppendEntries{t, 4 + s.Rand.Uint64N(2), 2, entries(60, t), 0})
+	h.tell(AppendEntries{t - 1, 3, 2, entries(50, t-1), 0})
+	h.solicit()
+	h.tell(AppendEntries{t, 3, 2, entries(13, t), 0})
+	h.tell(AppendEntries{t, 4, t, nil, 0})
+	h.nextTerm()
+	h.tell(AppendEntries{t + 1, 3, 1, entries(40, t+1), 0})
+	h.solicit()
+	h.nextTerm()
+	h.tell(AppendEntries{t + 2, 1, t + 2, nil, 0})
+	h.solicit()
 	return s.Problem
 }
 
-// conflict sends S1 again what it has, and then entries of another leader, which
+// conflict sends the follower again what it has, and then entries of another leader, which
 // conflict with its own. Empty messages ask what is in its log.
 func conflict(s *play.Stage) *play.Problem {
-	p, t := startFollower(s)
-	old := 1 + s.Rand.Uint64N(3)
-	expect(s, p[0], AppendEntries{t, 0, 0, entries(10, 1, 1, 2, 2, 2), 0}, Appended{t, true, 5}, "timid", "every log matches at index 0")
-	expect(s, p[0], AppendEntries{t, 0, 0, entries(10, 1, 1, 2)[:old], 0}, Appended{t, true, old}, "miscount", fmt.Sprintf("this message covers its log only up to entry %d", old))
-	expect(s, p[0], AppendEntries{t, 6, 1, nil, 0}, refusal(t, 6), "twice", "it had received only 5 entries, some of them twice")
-	expect(s, p[0], AppendEntries{t, 5, 2, nil, 0}, Appended{t, true, 5}, "eager", "it had confirmed that entry, and only an old message has arrived since")
-	expect(s, p[0], AppendEntries{t, 3, 2, entries(13, 2), 0}, Appended{t, true, 4}, "timid", "its entry 3 is from term 2")
-	expect(s, p[0], AppendEntries{t, 6, 2, nil, 0}, refusal(t, 6), "twice", "it had received only 5 entries, some of them twice")
-	expect(s, p[0], AppendEntries{t, 5, 2, nil, 0}, Appended{t, true, 5}, "eager", "it had confirmed that entry, and only an old message has arrived since")
-	expect(s, p[1], AppendEntries{t + 1, 2, 1, entries(20, t+1), 0}, Appended{t + 1, true, 3}, "timid", "its entry 2 is from term 1")
-	expect(s, p[1], AppendEntries{t + 1, 3, t + 1, nil, 0}, Appended{t + 1, true, 3}, "stubborn", "it had confirmed the new leader's entry 3")
-	expect(s, p[1], AppendEntries{t + 1, 5, 2, nil, 0}, refusal(t+1, 5), "leftover", "the new leader's entry 3 has replaced its own entry 3 and all later ones")
-	followLeaders(s, t+1, append(entries(10, 1, 1), entries(20, t+1)...), 0)
-	return s.Problem
+	h := startFollower(s)
+	t, log := h.term, entries(10, 1, 1, 2, 2, 2)
+	h.tell(message(t, log, 0, 5, 0))
+	for _, previous := range []int{0, 3} {
+		h.tell(message(t, log, previous, 4-s.Rand.IntN(4-previous), 0))
+		h.tell(AppendEntries{t, 6, log[previous].Term, nil, 0})
+		h.tell(message(t, log, 5, 5, 0))
+	}
+	h.nextTerm()
+	h.log = slices.Concat(log[:2], entries(12+s.Rand.IntN(2), t+1)) // half of the time, only the term differs
+	h.tell(message(t+1, h.log, 2, 3, 0))
+	h.tell(message(t+1, h.log, 3, 3, 0))
+	h.tell(message(t+1, log, 5, 5, 0))
+	return h.improvise()
 }
 
-// apply tells S1 what is committed. The two leaders have different entries at index 4.
+// apply tells the follower what is committed. The two leaders have different entries at index 4.
 func apply(s *play.Stage) *play.Problem {
-	p, t := startFollower(s)
-	s.Ask(p[0], AppendEntries{t, 0, 0, entries(10, 1, 1, 2, 2), 0})
-	expectApplied(s, "hasty", "nothing is committed")
-	for range 2 {
-		s.Ask(p[0], AppendEntries{t, 4, 2, nil, 2})
-		expectApplied(s, "hasty", "exactly 2 entries are committed", 10, 11)
-	}
-	s.Ask(p[1], AppendEntries{t + 1, 3, 2, nil, 4})
-	s.Ask(p[1], AppendEntries{t + 1, 2, 1, entries(12, 2), 4})
-	expectApplied(s, "unconfirmed", "exactly 3 of its entries are known to match the new leader's committed ones", 10, 11, 12)
-	s.Ask(p[1], AppendEntries{t + 1, 3, 2, entries(20, 3), 4})
-	expectApplied(s, "unconfirmed", "4 entries are committed, and the new leader has sent the last of them", 10, 11, 12, 20)
-	s.Ask(p[1], AppendEntries{t + 1, 4, 3, entries(21, 3, 3), 6})
-	expectApplied(s, "unconfirmed", "6 entries are committed, and the new leader has sent the last of them", 10, 11, 12, 20, 21, 22)
-	followLeaders(s, t+1, append(entries(10, 1, 1, 2), entries(20, 3, 3, 3)...), 6)
-	large(s, longFollower)
-	return s.Problem
+	h := startFollower(s)
+	t, log := h.term, entries(10, 1, 1, 2, 2)
+	h.tell(message(t, log, 0, 4, 0))
+	h.tell(message(t, log, 4, 4, 2))
+	h.tell(message(t, log, 4, 4, 2))
+	h.nextTerm()
+	h.log, h.committed = slices.Concat(log[:3], entries(20, 3, 3, 3)), 6
+	h.tell(message(t+1, h.log, 4+s.Rand.IntN(2), 6, 4)) // this does not fit its log
+	h.tell(message(t+1, h.log, 3, 3, 4))
+	h.tell(message(t+1, h.log, 2, 3, 4))
+	h.tell(message(t+1, h.log, 3, 4, 4))
+	h.tell(message(t+1, h.log, 4, 6, 6))
+	h.improvise()
+	return thenLarge(s, longFollower)
 }
 
-// large plays a scene with a long log as a new run, for one seed in twelve.
-func large(s *play.Stage, scene func(*play.Stage)) {
-	if !largecase.In(s.Config.Seed, 12) || s.Failed() {
-		return
+// thenLarge plays a scene with a long log as a new run, for one seed in twelve.
+func thenLarge(s *play.Stage, scene func(*play.Stage)) *play.Problem {
+	if !largecase.In(s.Config.Seed, 12) {
+		return s.Problem
 	}
-	if scene(s); s.Problem != nil {
-		s.Problem.Kind = "long log"
+	if s.ApplyRules(); !s.Failed() {
+		scene(s)
 	}
+	return s.Problem
 }
 
 // longLog returns many entries of one term, with consecutive commands.
@@ -117,14 +116,14 @@ func longLog(first int, term uint64) []Entry {
 	return entries(first, slices.Repeat([]uint64{term}, largecase.Size)...)
 }
 
-// longFollower has a new leader replace all but the first of S1's many entries, and then
-// commit them with one message.
+// longFollower has a new leader replace all but the first of the follower's many entries, and
+// then commit them with one message.
 func longFollower(s *play.Stage) {
-	p, t := startFollower(s)
-	old, replacement := longLog(1000, t), longLog(2000, t+1)
-	s.Ask(p[0], AppendEntries{t, 0, 0, old, 0})
-	expect(s, p[0], AppendEntries{t, largecase.Size, t, nil, 0}, Appended{t, true, largecase.Size}, "", fmt.Sprintf("it has received %d entries in one message", largecase.Size))
-	s.Ask(p[1], AppendEntries{t + 1, 1, t, replacement, 0})
-	expect(s, p[1], AppendEntries{t + 1, largecase.Size + 1, t + 1, nil, largecase.Size + 1}, Appended{t + 1, true, largecase.Size + 1}, "", fmt.Sprintf("the new leader has sent it %d entries to follow entry 1", largecase.Size))
-	expectAllApplied(s, slices.Concat(old[:1], replacement))
+	h := startFollower(s)
+	t := h.term
+	h.tell(AppendEntries{t, 0, 0, longLog(1000, t), 0})
+	h.tell(AppendEntries{t, largecase.Size, t, nil, 0})
+	h.nextTerm()
+	h.tell(AppendEntries{t + 1, 1, t, longLog(2000, t+1), 0})
+	h.tell(AppendEntries{t + 1, largecase.Size + 1, t + 1, nil, largecase.Size + 1})
 }

@@ -12,7 +12,7 @@ func startFive(s *play.Stage) *play.Clients {
 		Stage:   s,
 		Leads:   func(output any) (uint64, bool) { l, ok := output.(Leader); return l.Term, ok },
 		Ask:     func(command int) any { return Propose{Command: command} },
-		Applies: func(output any) (uint64, int, bool) { a, ok := output.(Applied); return a.Index, a.Command, ok },
+		Applies: func(output any) (int, bool) { a, ok := output.(Applied); return a.Command, ok },
 	}
 	c.Propose(2, 20*ms)
 	return c
