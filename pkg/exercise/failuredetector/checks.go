@@ -14,14 +14,19 @@ const (
 
 	ms     = time.Millisecond
 	second = time.Second
+
+	fastest, slowest = 10 * ms, 50 * ms // a message's delay
 )
 
+// All servers are the student's, so Stage.Student is merely the one that a scene's main fault strikes.
 var repertoire = play.Repertoire{
 	Config: sim.Config{
 		Nodes: processes, Names: []string{"S1", "S2", "S3", "S4", "S5"},
-		Link:   sim.Link{Latency: sim.Uniform(10*ms, 50*ms)},
+		Link:   sim.Link{Latency: sim.Uniform(fastest, slowest)},
 		Budget: sim.Budget{Events: 2_000_000},
 	},
+	Rules:  rules,
+	Varied: true,
 	Scenarios: []play.Scenario{
 		{Name: "crash", Points: 25, Play: crashes, Expect: "Every server suspects a crashed server within 2 seconds, and none suspects a live one."},
 		{Name: "loss", Points: 15, Play: losses, Expect: "Although one message in ten is lost, no live server is suspected, and a crash is still detected within 2 seconds."},
@@ -44,175 +49,161 @@ func checks() []exercise.Check {
 	return list
 }
 
-// crash crashes a process permanently.
-func (g *group) crash(at time.Duration, id int) {
-	g.AddFaults(sim.Crash(at, sim.ID(id)))
-	g.silent[id] = append(g.silent[id], span{at, forever})
-}
+// anyTime is for the clocks from the check restart on.
+var anyTime = sim.Clock{Offset: time.Hour, OffsetUpTo: 30 * time.Minute}
 
-// reboot crashes a process and restarts it.
-func (g *group) reboot(from, to time.Duration, id int) {
-	g.AddFaults(sim.Crash(from, sim.ID(id)), sim.Restart(to, sim.ID(id)))
-	g.silent[id] = append(g.silent[id], span{from, to})
-}
+func detector(sim.ID) string { return "Detector" }
 
-// crashes crashes one process before the others can have heard from it, and up
-// to three more later, all at once.
-func crashes(s *play.Stage) *play.Problem {
-	g, order := newGroup(s), s.Rand.Perm(processes)
-	g.crash(0, order[0])
-	at := s.Between(3*second, 6*second)
-	for _, id := range order[1 : 2+s.Config.Seed%3] {
-		g.crash(at, id)
-	}
-	return g.judged(10 * second)
-}
-
-// losses also loses the longest streak that a detector must tolerate, which chance rarely does.
-func losses(s *play.Stage) *play.Problem {
-	g, order := newGroup(s), s.Rand.Perm(processes)
-	s.Config.Link.Loss = 0.1
-	for n, delays := range [streak + 2][]time.Duration{0: {30 * ms}, streak + 1: {30 * ms}} { // only these two arrive
-		name := sim.MessageName{From: sim.ID(order[1]), To: sim.ID(order[2]), N: uint64(20 + n)}
-		s.Config.Decisions = append(s.Config.Decisions, sim.Decision{Message: name, Delays: delays})
-	}
-	g.crash(s.Between(8*second, 9*second), order[0])
-	if p := g.judged(13 * second); p != nil && p.Kind != unlucky {
-		return p
-	}
+// perform makes the planned run, with timers that are out of step. The rules judge it.
+func perform(s *play.Stage, length time.Duration) *play.Problem {
+	s.Stagger(95 * ms)
+	s.Open(nil, detector)
+	s.Run(length)
 	return nil
 }
 
-// slow pauses a process, or cuts it off from all others.
+// crashes crashes one server before the others can have heard from it, and up
+// to three more later, at the same time.
+func crashes(s *play.Stage) *play.Problem {
+	s.AddFaults(sim.Crash(0, s.Student))
+	at := s.Between(3*second, 6*second)
+	for _, id := range s.Others()[:1+s.Config.Seed%3] {
+		s.AddFaults(sim.Crash(at, id))
+	}
+	return perform(s, 10*second)
+}
+
+// losses also causes the longest silence that a detector must tolerate, which chance rarely does:
+// a streak of lost messages between a fast one and a slow one.
+func losses(s *play.Stage) *play.Problem {
+	s.Config.Link.Loss = 0.1
+	others := s.Others()
+	for _, to := range others[1:] {
+		for n, delays := range [streak + 2][]time.Duration{0: {fastest}, streak + 1: {slowest}} {
+			name := sim.MessageName{From: others[0], To: to, N: uint64(20 + n)}
+			s.Config.Decisions = append(s.Config.Decisions, sim.Decision{Message: name, Delays: delays})
+		}
+	}
+	s.AddFaults(sim.Crash(s.Between(8*second, 9*second), s.Student))
+	return perform(s, 13*second)
+}
+
+// slow pauses a server, or cuts it off from all others.
 func slow(s *play.Stage) *play.Problem {
-	g, id := newGroup(s), s.Rand.IntN(processes)
 	from := s.Between(2*second, 3*second)
-	to := from + s.Between(3500*ms, 4500*ms)
-	g.silent[id] = []span{{from, to}}
-	if s.Config.Seed%8 == 7 { // late, long and five times; with two processes left, that costs little
+	to := from + s.Between(2500*ms, 5500*ms)
+	switch s.Config.Seed % 8 {
+	case 0, 2, 4:
+		s.AddFaults(sim.Pause(from, s.Student), sim.Resume(to, s.Student))
+	case 1, 3, 5:
+		cutOff(s, from, to)
+	case 6:
+		return pauseFiveTimes(s)
+	case 7: // The cuts are late, long and five in all. With two servers left, that costs little.
+		for _, id := range s.Others()[1:] {
+			s.AddFaults(sim.Crash(second, id))
+		}
 		to += 160 * second
-		g.silent[id] = []span{{from + 100*second, to}}
+		cutOff(s, from+100*second, to)
 		for range 4 {
 			from, to = to+s.Between(1500*ms, 2*second), to+3*second+patience
-			g.silent[id] = append(g.silent[id], span{from, to})
-		}
-		for _, other := range without(id)[1:] {
-			g.crash(second, int(other))
+			cutOff(s, from, to)
 		}
 	}
-	for _, gap := range g.silent[id] {
-		if s.Config.Seed%2 == 0 {
-			s.AddFaults(sim.Pause(gap.from, sim.ID(id)), sim.Resume(gap.to, sim.ID(id)))
-		} else {
-			g.cutOff = id
-			s.AddFaults(sim.Partition(gap.from, sim.Group{sim.ID(id)}, without(id)), sim.Heal(gap.to))
-		}
-	}
-	return g.judged(to + 4*second)
+	return perform(s, to+4*second)
 }
 
-// without returns all processes except id.
-func without(id int) sim.Group {
-	return slices.DeleteFunc(sim.Group{0, 1, 2, 3, 4}, func(other sim.ID) bool { return other == sim.ID(id) })
+func cutOff(s *play.Stage, from, to time.Duration) {
+	alone, others := sim.Group{s.Student}, s.Others()
+	s.AddFaults(sim.Partition(from, alone, others), sim.HealBetween(to, alone, others))
 }
 
-// restart also crashes another process, on clocks that do not agree.
-func restart(s *play.Stage) *play.Problem {
-	g, order := newGroup(s), s.Rand.Perm(processes)
-	s.Config.Clock = sim.Clock{Offset: time.Hour, OffsetUpTo: 30 * time.Minute}
-	from := s.Between(3*second, 4*second)
-	to := from + s.Between(3*second, 3500*ms)
-	switch s.Config.Seed % 4 {
-	case 1, 2: // the other one is about to be suspected when the first is back
-		g.reboot(from, to, order[0])
-		g.crash(to-s.Between(800*ms, second), order[1])
-	case 3: // the first is back before the others notice
-		to = from + ms
-		g.reboot(from, to, order[0])
-		g.crash(from, order[1])
-	case 0: // the first has suspected the other before, and crashes a second time
-		g.crash(second/2, order[1])
-		g.reboot(from, to, order[0])
-		g.crash(to+3*second, order[0])
-		to += patience
+// pauseFiveTimes lets a timeout grow to its limit, and tests each deadline in the worst case.
+func pauseFiveTimes(s *play.Stage) *play.Problem {
+	openWorstCase(s)
+	for _, deadline := range [...]time.Duration{notice, patience, patience, patience, patience} {
+		runUntilSend(s, forgive)
+		s.Apply(sim.Pause(0, s.Student))
+		s.Run(deadline + s.Between(100*ms, 200*ms))
+		s.Apply(sim.Resume(0, s.Student))
 	}
-	return g.judged(to + 4*second)
-}
-
-// adapt breaks the links of one process again and again, for longer than a
-// crash may take to be detected. Then another process crashes, and finally the
-// one with the bad links.
-func adapt(s *play.Stage) *play.Problem {
-	const gone, finally = 31 * second, 35 * second
-	g, order := newGroup(s), s.Rand.Perm(processes)
-	g.shaky = order[0]
-	from, cut, whole := flapping, s.Between(2*second, 2400*ms), s.Between(600*ms, 900*ms)
-	if s.Config.Seed%4 == 0 { // the longest failures, which begin while heartbeats are in flight
-		from, cut, whole = flapping+5*ms, 2400*ms, 900*ms
-	}
-	s.AddFaults(sim.Flap(from, mended, cut, whole, sim.Group{sim.ID(g.shaky)}, without(g.shaky))...)
-	g.crash(gone+s.Between(0, 500*ms), order[1])
-	g.crash(finally, g.shaky)
-	return g.judged(finally + patience + second)
-}
-
-// budget counts the messages on each link, around a crash or a restart.
-func budget(s *play.Stage) *play.Problem {
-	const end, most = 12 * second, 12
-	g, at, victim := newGroup(s), s.Between(7*second, 8*second), s.Rand.IntN(processes)
-	switch s.Config.Seed % 3 {
-	case 1:
-		g.crash(at, victim)
-	case 2:
-		g.reboot(second, 3*second, victim)
-	case 0:
-		g.crashAfterSend(at, victim)
-	}
-	if p := g.judged(end); p != nil {
-		return p
-	}
-	var sent [processes][processes]int
-	var starts [processes]int // a heartbeat at each start is free
-	for _, e := range s.Events() {
-		if e.Kind == sim.EventStart {
-			starts[e.Node]++
-		} else if e.Kind == sim.EventSend && e.Peer != e.Node {
-			sent[e.Node][e.Peer]++
-		}
-	}
-	for from := range processes {
-		up := end
-		for _, down := range g.silent[from] {
-			up -= min(down.to, end) - down.from
-		}
-		for to, n := range sent[from] {
-			if rate := float64(n-starts[from]) / up.Seconds(); rate > most+0.05 { // as the message rounds it
-				last := g.latest(from, end, sendTo(to))
-				return play.Wrong(last.At, "chatty", "%s sent %s too many messages. Allowed per second: %d. Yours: %.1f.",
-					g.name(from), g.name(to), most, rate).Blame(last.Node, last.Step)
-			}
-		}
-	}
+	s.Run(forgive)
 	return nil
 }
 
-// crashAfterSend opens the stage, and crashes a process when that takes longest to
-// notice: it has just sent a message, which has the longest delay. The others have
-// restarted at different times, so that their timers are out of step with its own.
-func (g *group) crashAfterSend(from time.Duration, victim int) {
-	g.Config.Link.Latency = sim.Constant(50 * ms)
-	for i, id := range without(victim) {
-		at := second + time.Duration(i)*25*ms + g.Between(0, 25*ms)
-		g.reboot(at, at+ms, int(id))
+// restart also crashes another server.
+func restart(s *play.Stage) *play.Problem {
+	s.Config.Clock = anyTime
+	other, from := s.Others()[0], s.Between(3*second, 4*second)
+	to := from + s.Between(3*second, 3500*ms)
+	end := to + 4*second
+	switch s.Config.Seed % 4 {
+	case 1, 2: // the other one is about to be suspected when the first is back
+		s.AddFaults(sim.Crash(to-s.Between(800*ms, second), other))
+	case 3: // the first is back before the others notice
+		to, end = from+ms, from+4*second
+		s.AddFaults(sim.Crash(from, other))
+	case 0: // the first has suspected the other before, and crashes a second time
+		s.AddFaults(sim.Crash(second/2, other), sim.Crash(to+3*second, s.Student))
+		end += patience
 	}
-	g.open()
-	g.Run(from)
-	g.News()
+	s.AddFaults(sim.Crash(from, s.Student), sim.Restart(to, s.Student))
+	return perform(s, end)
+}
+
+// adapt breaks the links of one server again and again, for longer than a
+// crash may take to be detected. Then another server crashes, and finally the
+// one with the bad links.
+func adapt(s *play.Stage) *play.Problem {
+	const repaired, gone, finally = 30 * second, 31 * second, 35 * second
+	s.Config.Clock = anyTime
+	cut, whole := s.Between(2*second, longestFlap), s.Between(600*ms, 900*ms)
+	if s.Config.Seed%4 == 0 { // the longest failures, and the fewest to learn from
+		cut, whole = longestFlap, 900*ms
+	}
+	s.AddFaults(sim.Flap(3*second, repaired, cut, whole, sim.Group{s.Student}, s.Others())...)
+	s.AddFaults(sim.Crash(gone+s.Between(0, 500*ms), s.Others()[0]), sim.Crash(finally, s.Student))
+	return perform(s, finally+patience+second)
+}
+
+// budget crashes a server, and in one run of three restarts it.
+func budget(s *play.Stage) *play.Problem {
+	const end = 12 * second
+	s.Config.Clock = anyTime
+	at := s.Between(7*second, 8*second)
+	switch s.Config.Seed % 3 {
+	case 1:
+		s.AddFaults(sim.Crash(at, s.Student))
+	case 2:
+		s.AddFaults(sim.Crash(second, s.Student), sim.Restart(3*second, s.Student))
+	case 0:
+		openWorstCase(s)
+		runUntilSend(s, at)
+		s.Crash(s.Student)
+		s.Run(end - s.Now())
+		return nil
+	}
+	return perform(s, end)
+}
+
+// openWorstCase starts a run in which silence takes longest to notice. Every message has the longest
+// delay, and the peers' timers are spread evenly, so that one of them has always just expired.
+func openWorstCase(s *play.Stage) {
+	s.Config.Link.Latency = sim.Constant(slowest)
+	first := s.Between(0, 20*ms)
+	for i, id := range s.Others() {
+		s.AddFaults(sim.Pause(0, id), sim.Resume(first+time.Duration(i)*25*ms, id))
+	}
+	s.Open(nil, detector)
+}
+
+// runUntilSend lets some time pass, and stops when the chosen server next sends a message.
+func runUntilSend(s *play.Stage, least time.Duration) {
+	s.Run(least)
+	s.News()
 	sent := false
-	g.Within(second, func() bool {
-		sent = sent || slices.ContainsFunc(g.News(), func(e sim.Event) bool { return e.Kind == sim.EventSend && int(e.Node) == victim })
+	s.Within(second, func() bool {
+		sent = sent || slices.ContainsFunc(s.News(), func(e sim.Event) bool { return e.Kind == sim.EventSend && e.Node == s.Student })
 		return sent
 	})
-	g.Crash(sim.ID(victim))
-	g.silent[victim] = []span{{g.Now(), forever}}
 }
