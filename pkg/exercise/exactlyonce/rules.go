@@ -28,58 +28,83 @@ const (
 	noisy      = "noisy"      // something still sends when all is done
 )
 
-// judged opens the stage, waits until every deposit is done, and compares what
-// was paid in, what the ledger says, and what was reported.
-func judged(s *play.Stage) *play.Problem {
-	calm := time.Duration(0)
-	for _, f := range s.Config.Faults {
-		calm = max(calm, f.At)
-	}
-	for _, r := range s.Config.Requests {
-		calm = max(calm, r.At)
-	}
-	s.Open(nil, func(id sim.ID) string {
-		if id == Bank {
-			return "Server"
+// rules are in the order in which they explain a failure best: see audit.
+var rules = []play.Rule{
+	{From: "perfect", Watch: audit((*books).creditsOnce), Says: "Each Deposit leads to one Entry in the ledger, however often its request arrives."},
+	{From: "bank-crash", Watch: audit((*books).keepsEntries), Says: "Once the bank has replied, the entry stays in its ledger, even if the bank crashes."},
+	{From: "perfect", Watch: audit(each((*books).lack)), Says: "Each Deposit leads to one Entry in the ledger."},
+	{From: "perfect", Watch: audit(each((*books).reports)), Says: "Each Deposit leads to one Done, with the receipt of its entry."},
+	{From: "loss", Watch: audit((*books).sameReceipts), Says: "Every reply to a request has the same receipt, however often and however late the request arrives."},
+	{From: "quiet", Watch: audit((*books).fallsSilent), Says: "Nobody keeps sending once all deposits are done."},
+}
+
+// audit makes a rule's Watch, which compares what was paid in, what the ledger says, and what was
+// reported. One mistake upsets several totals, so the first rule that fails counts, and not the earliest time.
+func audit(rule func(*books) *play.Problem) func(*play.Stage) *play.Problem {
+	return func(s *play.Stage) *play.Problem {
+		if s.Problem != nil {
+			return nil
 		}
-		return "Client"
-	})
-	s.Run(calm)
-	s.Within(patience, func() bool { return len(outputs(s)) >= len(s.Trial.Accepted) })
-	s.Run(grace)
-	if s.Trial.Broken() != nil {
-		return nil // the trial reports that failure itself
+		return rule(&books{Stage: s, ledger: ledger(s), done: outputs(s), late: calm(s) + patience/2})
 	}
-	if !slices.ContainsFunc(s.Events(), func(e sim.Event) bool { return e.Kind == sim.EventDeliver && e.Node == Bank }) {
-		e := firstEvent(s, func(e sim.Event) bool { return e.Kind == sim.EventDeliver })
-		return wrongAt(e, unasked, "%s was given a deposit, but no request ever reached the bank.", nameOf(s, e.Node))
+}
+
+// each applies a rule to every account.
+func each(rule func(*books, account) *play.Problem) func(*books) *play.Problem {
+	return func(b *books) *play.Problem {
+		for client := range sim.ID(clients) {
+			for _, amount := range amounts(b.Stage) {
+				if p := rule(b, account{1 + client, amount}); p != nil {
+					return b.traceBack(p)
+				}
+			}
+		}
+		return nil
 	}
-	b := &books{Stage: s, ledger: ledger(s), done: outputs(s), late: calm + patience/2}
+}
+
+func (b *books) creditsOnce() *play.Problem {
+	if firstEvent(b.Stage, func(e sim.Event) bool { return e.Kind == sim.EventDeliver && e.Node == Bank }).Kind == 0 {
+		e := firstEvent(b.Stage, func(e sim.Event) bool { return e.Kind == sim.EventDeliver })
+		return wrongAt(e, unasked, "%s was given a deposit, but no request ever reached the bank.", nameOf(b.Stage, e.Node))
+	}
 	for _, e := range b.ledger {
 		if len(b.paid(account{e.Client, e.Amount})) == 0 {
 			return b.invented(e)
 		}
 	}
-	for _, wrong := range []func(account) *play.Problem{b.surplus, b.lack, b.reports} {
-		for client := range sim.ID(clients) {
-			for _, amount := range amounts(s) {
-				if p := wrong(account{1 + client, amount}); p != nil {
-					return b.traceBack(p)
-				}
-			}
+	return each((*books).surplus)(b)
+}
+
+func (b *books) keepsEntries() *play.Problem {
+	for _, e := range b.Events() {
+		entry, ok := e.Value.(Entry)
+		if ok && e.Kind == sim.EventWrite && e.Text == Ledger && !slices.Contains(b.ledger, entry) && b.answered(entry, 0) {
+			return b.traceBack(wrongAt(e, vanished, "the bank confirmed %s's request %d, but later lost its entry.", nameOf(b.Stage, entry.Client), entry.Number))
 		}
 	}
 	return nil
 }
 
+// fallsSilent blames a client if one still sends, since the bank may only be answering.
+func (b *books) fallsSilent() (p *play.Problem) {
+	deadline := calm(b.Stage) + grace
+	for _, out := range b.done {
+		deadline = max(deadline, out.At+grace)
+	}
+	for _, e := range b.Events() {
+		if e.Kind == sim.EventSend && e.At > deadline && (p == nil || p.Cause.Process == Bank) {
+			p = wrongAt(e, noisy, "%s is still sending messages more than %v after all deposits were done.", nameOf(b.Stage, e.Node), grace)
+		}
+	}
+	return p
+}
+
 // sameReceipts compares the bank's replies with each other, since a client discards the late
 // ones. A wrong first reply, or a lost entry, shows in the books.
-func sameReceipts(s *play.Stage) *play.Problem {
-	if s.Problem != nil {
-		return nil // the books know the cause better
-	}
+func (b *books) sameReceipts() *play.Problem {
 	receipts := map[numbered]int{}
-	for _, e := range s.Events() {
+	for _, e := range b.Events() {
 		r, ok := sent[Reply](e)
 		if !ok || e.Node != Bank {
 			continue
@@ -87,7 +112,7 @@ func sameReceipts(s *play.Stage) *play.Problem {
 		request := numbered{e.Peer, r.Number}
 		if first, again := receipts[request]; again && first != r.Receipt {
 			return wrongAt(e, changed, "the bank answered %s's request %d again, with another receipt. Expected: %d. Yours: %d.",
-				nameOf(s, e.Peer), r.Number, first, r.Receipt)
+				nameOf(b.Stage, e.Peer), r.Number, first, r.Receipt)
 		}
 		receipts[request] = r.Receipt
 	}
@@ -215,9 +240,6 @@ func (b *books) lack(a account) *play.Problem {
 		kind = b.undone(a.client)
 	}
 	for _, e := range b.Events() {
-		if entry, ok := e.Value.(Entry); ok && e.Kind == sim.EventWrite && entry.Client == a.client && entry.Amount == a.amount && !slices.Contains(b.ledger, entry) && b.answered(entry, 0) {
-			return wrongAt(e, vanished, "the bank confirmed %s's request %d, but later lost its entry.", b.name(a), entry.Number)
-		}
 		// An answer may name another deposit's entry.
 		if r, ok := e.Value.(Reply); ok && e.Kind == sim.EventDeliver && e.Node == a.client && r.Receipt >= 0 && r.Receipt < len(b.ledger) {
 			switch entry := b.ledger[r.Receipt]; {
