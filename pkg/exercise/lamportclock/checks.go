@@ -2,7 +2,6 @@ package lamportclock
 
 import (
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
@@ -23,7 +22,9 @@ var repertoire = play.Repertoire{
 		Clock:  sim.Clock{OffsetUpTo: time.Second, RateUpTo: 100 * sim.PPM},
 		Budget: sim.Budget{Events: 20_000},
 	},
-	Runs: 20,
+	Runs:   20,
+	Rules:  rules,
+	Varied: true,
 	Scenarios: []play.Scenario{
 		{Name: "alone", Points: 15, Play: alone, Expect: "On one process, every event has a larger stamp than the previous one."},
 		{Name: "chain", Points: 20, Play: chain, Expect: "Stamps increase along a chain of messages, whatever the physical clocks show."},
@@ -32,20 +33,18 @@ var repertoire = play.Repertoire{
 	},
 }
 
-// anyProcess returns a random process other than those named.
-func anyProcess(s *play.Stage, not ...sim.ID) sim.ID {
-	for {
-		if id := sim.ID(s.Rand.IntN(s.Config.Nodes)); !slices.Contains(not, id) {
-			return id
-		}
-	}
+func anyProcess(s *play.Stage) sim.ID { return sim.ID(s.Rand.IntN(s.Config.Nodes)) }
+
+// anyPeer returns a random process other than id.
+func anyPeer(s *play.Stage, id sim.ID) sim.ID {
+	return (id + 1 + sim.ID(s.Rand.IntN(s.Config.Nodes-1))) % sim.ID(s.Config.Nodes)
 }
 
 func alone(s *play.Stage) *play.Problem {
 	for i := range time.Duration(10) {
 		s.RequestAt(10*i*ms+s.Between(0, 5*ms), anyProcess(s), Work{})
 	}
-	return judged(s)
+	return perform(s)
 }
 
 // chain has one letter in flight at a time: its receiver writes the next.
@@ -53,11 +52,11 @@ func chain(s *play.Stage) *play.Problem {
 	s.Config.Link.Latency = sim.Uniform(5*ms, 15*ms)
 	holder := anyProcess(s)
 	for i := range time.Duration(10) {
-		next := anyProcess(s, holder)
+		next := anyPeer(s, holder)
 		s.RequestAt(10*ms+20*i*ms, holder, Write{next})
 		holder = next
 	}
-	return judged(s)
+	return perform(s)
 }
 
 // crossing lasts much longer in one run of twenty.
@@ -82,23 +81,23 @@ func traffic(s *play.Stage, end time.Duration) *play.Problem {
 		if s.Rand.IntN(3) == 0 {
 			s.RequestAt(at, id, Work{})
 		} else {
-			s.RequestAt(at, id, Write{anyProcess(s, id)})
+			s.RequestAt(at, id, Write{anyPeer(s, id)})
 		}
 	}
-	return judged(s)
+	return perform(s)
 }
 
-// restart has every process down for 20 ms; with even seeds, twice in a row.
+// restart has every process down for a while; with even seeds, twice in a row.
 func restart(s *play.Stage) *play.Problem {
 	if s.Config.Seed%4 == 3 {
 		return leap(s)
 	}
 	for id := range sim.ID(s.Config.Nodes) {
-		down := s.Between(length/4, 3*length/4)
-		s.AddFaults(sim.Crash(down, id), sim.Restart(down+20*ms, id))
-		if s.Config.Seed%2 == 0 {
-			again := down + s.Between(21*ms, 60*ms)
-			s.AddFaults(sim.Crash(again, id), sim.Restart(again+20*ms, id))
+		down := s.Between(length/4, length/2)
+		for range 2 - s.Config.Seed%2 {
+			back := down + s.Between(ms, 50*ms)
+			s.AddFaults(sim.Crash(down, id), sim.Restart(back, id))
+			down = back + s.Between(ms, 40*ms)
 		}
 	}
 	return traffic(s, length)
@@ -109,7 +108,7 @@ func restart(s *play.Stage) *play.Problem {
 func leap(s *play.Stage) *play.Problem {
 	s.Config.Link.Latency = sim.Constant(5 * ms)
 	writer := anyProcess(s)
-	reader := anyProcess(s, writer)
+	reader := anyPeer(s, writer)
 	for i := range time.Duration(3) {
 		s.RequestAt((10+30*i)*ms, writer, Work{})
 		s.AddFaults(sim.Crash((20+30*i)*ms, writer), sim.Restart((30+30*i)*ms, writer))
@@ -117,68 +116,13 @@ func leap(s *play.Stage) *play.Problem {
 	s.RequestAt(100*ms, writer, Write{reader})
 	s.AddFaults(sim.Crash(105*ms+time.Microsecond, reader), sim.Restart(120*ms, reader))
 	s.RequestAt(130*ms, reader, Work{})
-	return judged(s)
+	return perform(s)
 }
 
-// judged opens the stage. It expects one Stamped for every event, and a larger
-// number than that of each event that happened before it.
-func judged(s *play.Stage) *play.Problem {
+// perform makes the planned run. The rules judge it.
+func perform(s *play.Stage) *play.Problem {
 	s.Open(nil, func(sim.ID) string { return "Process" })
 	s.Run(max(length, s.Config.Requests[len(s.Config.Requests)-1].At) + length)
-	if s.Trial.Broken() != nil {
-		return nil // the trial reports that failure itself
-	}
-	events := exercise.AllHandled(s.Trace())
-	for i, b := range events {
-		if p := judgeEvent(s, b); p != nil {
-			return blame(s, p, i)
-		}
-		for j, a := range slices.Backward(events[:i]) {
-			x, y := a.Outputs[0].(Stamped).Time, b.Outputs[0].(Stamped).Time
-			if x < y || !a.Before(b) {
-				continue
-			}
-			symptom := "letter"
-			switch {
-			case x > 1<<60:
-				symptom = "overflow"
-			case a.Node == b.Node && slices.ContainsFunc(s.Config.Faults, func(f sim.Fault) bool { return f.Node == a.Node && a.At < f.At && f.At <= b.At }):
-				symptom = "forgotten"
-			case x > 1_000_000:
-				symptom = "clock"
-			case a.Node == b.Node && x == y:
-				symptom = "repeated"
-			case a.Node == b.Node:
-				symptom = "back"
-			}
-			return misordered(s, events, j, i, symptom)
-		}
-	}
-	for out := range play.Outputs[Stamped](s) {
-		if !slices.ContainsFunc(events, func(e *exercise.Handled) bool { return e.Node == out.Node && e.Outputs[0] == out.Value }) {
-			return play.Wrong(out.At, "stray", "%s output a Stamped outside Receive, where there is no event to stamp.", s.Config.Names[out.Node]).Blame(out.Node, out.Step)
-		}
-	}
-	return nil
-}
-
-// judgeEvent says what is wrong with the outputs and letters of an event.
-func judgeEvent(s *play.Stage, e *exercise.Handled) *play.Problem {
-	name, stamped, ok := s.Config.Names[e.Node], Stamped{}, len(e.Outputs) == 1
-	if ok {
-		stamped, ok = e.Outputs[0].(Stamped)
-	}
-	write, writes := e.Message.(Write)
-	switch {
-	case len(e.Outputs) != 1:
-		return play.Wrong(e.At, "outputs", "%s did not output exactly one Stamped for %s. Expected outputs: 1. Yours: %d.", name, sim.Show(e.Message), len(e.Outputs))
-	case !ok:
-		return play.Wrong(e.At, "outputs", "%s output %s instead of a Stamped.", name, sim.Show(e.Outputs[0]))
-	case stamped.Process != e.Node:
-		return play.Wrong(e.At, "name", "%s output a Stamped with the wrong ID. Expected Process: %d. Yours: %d.", name, e.Node, stamped.Process)
-	case writes && !slices.Equal(e.Sent, []sim.ID{write.To}):
-		return play.Wrong(e.At, "unsent", "%s did not send one Letter to %s and nothing else, as Write asked. Messages sent: %d.", name, s.Config.Names[write.To], len(e.Sent))
-	}
 	return nil
 }
 
