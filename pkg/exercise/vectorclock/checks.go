@@ -29,10 +29,12 @@ var repertoire = play.Repertoire{
 		Clock:  sim.Clock{OffsetUpTo: time.Second, RateUpTo: 100 * sim.PPM},
 		Budget: sim.Budget{Events: 20_000},
 	},
-	Runs: 20,
+	Runs:   20,
+	Rules:  rules,
+	Varied: true,
 	Scenarios: []play.Scenario{
-		{Name: "causes", Points: 30, Play: causes, Expect: "If one event happened before another, its vector is before the other's."},
-		{Name: "concurrent", Points: 30, Play: concurrent, Expect: "If two events are concurrent, neither of their vectors is before the other."},
+		{Name: "causes", Points: 30, Play: traffic, Expect: "If one event happened before another, its vector is before the other's."},
+		{Name: "concurrent", Points: 30, Play: traffic, Expect: "If two events are concurrent, neither of their vectors is before the other."},
 	},
 }
 
@@ -106,47 +108,8 @@ func sameCopies(a, b copyList) bool {
 	return slices.Equal(sorted(a), sorted(b))
 }
 
-func causes(s *play.Stage) *play.Problem {
-	return judged(s, func(a, b *exercise.Handled, v, w Vector) string {
-		switch {
-		case !a.Before(b):
-			return ""
-		case v == w:
-			return "same"
-		case w.covers(v):
-			return ""
-		case a.Node == b.Node:
-			return "forgotten"
-		}
-		return "unknown"
-	})
-}
-
-func concurrent(s *play.Stage) *play.Problem {
-	return judged(s, func(a, b *exercise.Handled, v, w Vector) string {
-		switch {
-		case a.Before(b) || !v.covers(w) && !w.covers(v):
-			return ""
-		case v == w:
-			return "same"
-		}
-		return "ordered"
-	})
-}
-
-// covers says whether no entry of w is larger.
-func (v Vector) covers(w Vector) bool {
-	for i := range v {
-		if v[i] < w[i] {
-			return false
-		}
-	}
-	return true
-}
-
-// judged opens the stage: all processes work and write at random. It expects one
-// Stamped for every event, and calls symptom for every pair of events.
-func judged(s *play.Stage, symptom func(a, b *exercise.Handled, v, w Vector) string) *play.Problem {
+// traffic has all processes work and write at random. The rules judge the run.
+func traffic(s *play.Stage) *play.Problem {
 	if largecase.In(s.Config.Seed, 20) { // one process begins far ahead of the others
 		busy := sim.ID(s.Rand.IntN(Processes))
 		for range largecase.Size {
@@ -163,43 +126,5 @@ func judged(s *play.Stage, symptom func(a, b *exercise.Handled, v, w Vector) str
 	}
 	s.Open(nil, func(sim.ID) string { return "Process" })
 	s.Run(2 * length)
-	if s.Trial.Broken() != nil {
-		return nil // the trial reports that failure itself
-	}
-	events, vectors := exercise.AllHandled(s.Trace()), []Vector{}
-	for i, b := range events {
-		if p := judgeEvent(s, b); p != nil {
-			return blame(s, p, i)
-		}
-		vectors = append(vectors, b.Outputs[0].(Stamped).Vector)
-		for j, a := range slices.Backward(events[:i]) {
-			if found := symptom(a, b, vectors[j], vectors[i]); found != "" {
-				if i > largecase.Size/2 { // no ordinary run has so many
-					found = "many events"
-				}
-				return misordered(s, events, vectors, j, i, found)
-			}
-		}
-	}
-	for out, stamped := range play.Outputs[Stamped](s) {
-		if !slices.Contains(vectors, stamped.Vector) {
-			return play.Wrong(out.At, "outputs", "%s output a Stamped outside Receive, where there is no event to stamp.", s.Config.Names[out.Node]).Blame(out.Node, out.Step)
-		}
-	}
-	return nil
-}
-
-// judgeEvent says what is wrong with the outputs and letters of an event.
-func judgeEvent(s *play.Stage, e *exercise.Handled) *play.Problem {
-	name := s.Config.Names[e.Node]
-	if len(e.Outputs) != 1 {
-		return play.Wrong(e.At, "outputs", "%s did not output exactly one Stamped for %s. Expected outputs: 1. Yours: %d.", name, sim.Show(e.Message), len(e.Outputs))
-	}
-	if _, ok := e.Outputs[0].(Stamped); !ok {
-		return play.Wrong(e.At, "outputs", "%s output %s instead of a Stamped.", name, sim.Show(e.Outputs[0]))
-	}
-	if w, ok := e.Message.(Write); ok && !slices.Equal(e.Sent, []sim.ID{w.To}) {
-		return play.Wrong(e.At, "unsent", "%s did not send one Letter to %s and nothing else, as Write asked. Messages sent: %d.", name, s.Config.Names[w.To], len(e.Sent))
-	}
 	return nil
 }
