@@ -16,6 +16,9 @@ const (
 	// A Client may choose any timeout in this range. The shortest is longer than any round trip.
 	shortestWait = 100 * time.Millisecond
 	longestWait  = time.Second
+
+	retries = "Until a Pong arrives, the Client retries its Ping, and waits between 100 ms and 1 s each time."
+	stops   = "The Client retries until a Pong arrives, and sends nothing after that."
 )
 
 var (
@@ -26,10 +29,14 @@ var (
 var repertoire = play.Repertoire{
 	Config: sim.Config{Nodes: 2, Names: []string{"server", "Ann"}, Budget: sim.Budget{Events: 10_000}},
 	Runs:   20,
+	Rules: []play.Rule{
+		{From: "retry", Watch: keepsPinging, Says: retries},
+		{From: "stop", Watch: stopsAtPong, Says: stops},
+	},
 	Scenarios: []play.Scenario{
 		{Name: "answer", Points: 40, Play: answer, Expect: "The Server answers every Ping by sending one Pong with the same Number to the sender."},
-		{Name: "retry", Points: 30, Play: retry, Expect: "Until a Pong arrives, the Client retries its Ping, and waits between 100 ms and 1 s each time."},
-		{Name: "stop", Points: 30, Play: stop, Expect: "The Client retries until a Pong arrives, and sends nothing after that."},
+		{Name: "retry", Points: 30, Play: retry, Expect: retries},
+		{Name: "stop", Points: 30, Play: stop, Expect: stops},
 	},
 }
 
@@ -84,7 +91,7 @@ func retry(s *play.Stage) *play.Problem {
 		s.Run(time.Minute)
 	}
 	s.Run(s.Between(3*time.Second, 12*time.Second))
-	return judgePings(s, s.Now())
+	return nil
 }
 
 // stop repairs the network after a while, so that a Pong arrives.
@@ -95,12 +102,14 @@ func stop(s *play.Stage) *play.Problem {
 	s.Run(5 * longestWait)
 	end := s.Now()
 	s.Trial.Until(func(w *sim.World) bool { return w.Now() > end }) // a timer may only have been postponed
+	return nil
+}
+
+// stopsAtPong requires that the Client sends nothing once it has received a Pong.
+func stopsAtPong(s *play.Stage) *play.Problem {
 	pong, later := firstPong(s.Events())
-	if pong == nil {
-		return judgePings(s, s.Now())
-	}
 	if len(later) == 0 {
-		return judgePings(s, pong.At)
+		return nil
 	}
 	symptom := "continues"
 	if later[0].Step == pong.Step {
@@ -130,9 +139,12 @@ func openForClient(s *play.Stage) {
 	}}, play.As("Client", clientID))
 }
 
-// judgePings requires that the Client has sent Pings to the server at a reasonable pace until the given time.
-func judgePings(s *play.Stage, until time.Duration) *play.Problem {
-	sent := sentBy(clientID, s.Events())
+// keepsPinging requires that the Client sends Pings to the server at a reasonable pace until a Pong arrives.
+func keepsPinging(s *play.Stage) *play.Problem {
+	sent, until := sentBy(clientID, s.Events()), s.Now()
+	if pong, later := firstPong(s.Events()); pong != nil {
+		sent, until = sent[:len(sent)-len(later)], pong.At
+	}
 	if len(sent) == 0 {
 		return play.Wrong(until, "no ping", "Ann never sent a Ping.").Blame(clientID, play.LastStep)
 	}
