@@ -31,10 +31,10 @@ var causes = []struct {
 	{"09a", "accept-is-no-promise", "A2", "A2 receives Accept green from Ann", 31},
 	{"09a", "round-not-synced", "Ben", "Ben receives Propose green from outside", 0},
 	{"12a", "no-sync", "V2", "V2 receives Prevote pink from V0", 416}, // the lock that it forgets
-	{"17a", "oldanswers", "S2", "S2 receives Letter from S4", 719},    // not S1, which waits
+	{"17a", "oldanswers", "S2", "S2 receives Letter from S4", 717},    // not S1, which waits
 	{"17a", "queues-first", "S2", "Say is sent to S2 from outside", 11},
-	{"17a", "ties", "S2", "S2 receives Letter from S1", 102},       // the same two texts as in queues-first
-	{"17a", "single-pass", "S1", "S1 receives Letter from S4", 57}, // the letter that fills a gap
+	{"17a", "ties", "S2", "S2 receives Letter from S3", 28},
+	{"17a", "single-pass", "S1", "S1 receives Letter from S2", 60}, // the letter that fills a gap
 }
 
 const recordFirstFailure = `for _, c := range e.Checks {

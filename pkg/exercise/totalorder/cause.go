@@ -10,20 +10,36 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// delivery is the output of a text at one process.
-type delivery struct {
-	out  sim.Out
-	text string
-	said said
+// said is a text that was said, and with what time it was sent, if it was in a
+// Letter.
+type said struct {
+	sim.Request
+	time uint64
 }
 
-func deliveryOf(s *play.Stage, id sim.ID, text said) delivery {
-	for out, d := range play.Outputs[Deliver](s) {
-		if out.Node == id && text.Message == Say(d) {
-			return delivery{out, d.Text, text}
+// saidTexts returns all texts that were planned so far.
+func saidTexts(s *play.Stage) map[string]said {
+	texts := map[string]said{}
+	for _, r := range s.Config.Requests {
+		texts[r.Message.(Say).Text] = said{Request: r}
+	}
+	for _, e := range s.Events() {
+		l, _ := e.Value.(Letter)
+		if text, ok := texts[l.Text]; ok && e.Kind == sim.EventSend && e.Node == text.To {
+			texts[l.Text] = said{text.Request, l.Time}
 		}
 	}
-	return delivery{}
+	return texts
+}
+
+// deliveryOf returns the output of a text at one process. Its Value is nil if there is none.
+func deliveryOf(s *play.Stage, id sim.ID, text string) sim.Out {
+	for _, out := range s.Outputs() {
+		if out.Node == id && out.Value == (Deliver{text}) {
+			return out
+		}
+	}
+	return sim.Out{}
 }
 
 // lamportOrder compares texts by the times of their letters, and then by their senders.
@@ -44,19 +60,21 @@ func arrival(s *play.Stage, id sim.ID, text said) uint64 {
 
 // misordered reports different texts at the same position. It blames the process that delivered
 // the one that is later by Lamport's rule: for that delivery, or for how it queued its own text.
-func misordered(s *play.Stage, symptom string, texts map[string]said, a, b delivery) *play.Problem {
-	if lamportOrder(a.said, b.said) < 0 {
+func misordered(s *play.Stage, a, b sim.Out) *play.Problem {
+	texts, names := saidTexts(s), s.Config.Names
+	text := func(out sim.Out) string { return out.Value.(Deliver).Text }
+	if lamportOrder(texts[text(a)], texts[text(b)]) < 0 {
 		a, b = b, a
 	}
-	id, names := a.out.Node, s.Config.Names
-	p := play.Wrong(max(a.out.At, b.out.At), symptom, "%s delivered %q before %q, but %s delivered them in the opposite order.",
-		names[id], a.text, b.text, names[b.out.Node]).Blame(id, a.out.Step)
-	if a.said.time == 0 { // this design sends no times
+	id, first, second := a.Node, texts[text(a)], texts[text(b)]
+	p := play.Wrong(max(a.At, b.At), "order", "%s delivered %q before %q, but %s delivered them in the opposite order.",
+		names[id], text(a), text(b), names[b.Node]).Blame(id, a.Step)
+	if first.time == 0 { // this design sends no times
 		return p
 	}
-	p.Message += fmt.Sprintf(" Their letters had time %d from %s and time %d from %s.", a.said.time, names[a.said.To], b.said.time, names[b.said.To])
-	for _, own := range []said{a.said, b.said} {
-		if own.To == id && arrival(s, id, b.said) <= a.out.Step && sortsOthersTexts(s, texts) {
+	p.Message += fmt.Sprintf(" Their letters had time %d from %s and time %d from %s.", first.time, names[first.To], second.time, names[second.To])
+	for _, own := range []said{first, second} {
+		if own.To == id && arrival(s, id, second) <= a.Step && sortsOthersTexts(s, texts) {
 			p.Message += fmt.Sprintf(" %s misplaces only its own texts.", names[id])
 			return p.Blame(id, arrival(s, id, own))
 		}
@@ -77,15 +95,18 @@ func sortsOthersTexts(s *play.Stage, texts map[string]said) bool {
 
 // undelivered reports a text for which a process still waits. The text was not sent, or not
 // acknowledged, or not queued by its own sender, or else the process has ignored a letter.
-func undelivered(s *play.Stage, symptom string, text said, waiting sim.ID) *play.Problem {
+func undelivered(s *play.Stage, text said, waiting sim.ID) *play.Problem {
 	names := s.Config.Names
 	origin := fmt.Sprintf("which %s was told to broadcast", names[text.To])
 	arrived := arrival(s, waiting, text) != backtrack.None
 	if arrived && waiting != text.To {
 		origin = "although it had arrived from " + names[text.To]
 	}
-	p := play.Wrong(s.Now(), symptom, "%s never delivered %q, %s.", names[waiting], text.Message.(Say).Text, origin)
+	p := play.Wrong(s.Now(), "missing", "%s never delivered %q, %s.", names[waiting], text.Message.(Say).Text, origin)
 	p.Blame(text.To, arrival(s, text.To, text))
+	if s.Stats().Sent == 0 {
+		p.Message += " No process has sent anything."
+	}
 	var receivers []sim.ID
 	for id := range sim.ID(processes) {
 		if id != text.To && arrival(s, id, text) != backtrack.None {
@@ -104,7 +125,7 @@ func undelivered(s *play.Stage, symptom string, text said, waiting sim.ID) *play
 			return p
 		}
 	}
-	if !blameGap(s, p, waiting) && symptom != "own" {
+	if !blameGap(s, p, waiting) && waiting != text.To {
 		p.Blame(waiting, play.LastStep)
 	}
 	return p
