@@ -26,42 +26,31 @@ func describe(message any) string {
 	return sim.Show(message)
 }
 
-// boundIn returns the step that should have determined S1's answer to a message in a later step:
-// its vote for another candidate, or the last change to its log.
-func (h *history) boundIn(from sim.ID, message any, step uint64) uint64 {
-	earlier := backtrack.Before(h.Events(), step)
-	switch message.(type) {
-	case InstallSnapshot:
-		return step
-	case RequestVote:
-		if h.voted != 0 && h.voted != from {
-			vote := Vote{Term: h.term, Granted: true}
-			return backtrack.Last(earlier, func(e sim.Event) bool { return e.Kind == sim.EventSend && e.Value == vote }).Step
-		}
+// reject reports that the server's answer to the latest message does not fit the log that it must have.
+func (h *history) reject(message, answer, want any) {
+	step := backtrack.Received[any](h.Events(), h.Student)
+	_, installs := message.(InstallSnapshot)
+	kind, text := h.scene, ""
+	switch what := describe(message); {
+	case answer == nil:
+		kind, text = "mute", fmt.Sprintf("did not answer %s.", what)
+	case agrees(answer) == agrees(want):
+		text = fmt.Sprintf("gave the wrong reply to %s. Expected reply: %s. Yours: %s.", what, sim.Show(want), sim.Show(answer))
+	case installs:
+		text = fmt.Sprintf("refused %s, although it comes from the current leader.", what)
+	case agrees(answer):
+		text, step = fmt.Sprintf("said yes to %s, although %s.", what, h.confirmed()), h.storedBefore(step)
+	default:
+		text, step = fmt.Sprintf("refused %s, although %s.", what, h.confirmed()), h.storedBefore(step)
 	}
-	return backtrack.Last(earlier, func(e sim.Event) bool {
+	h.Report(h.Accuse(h.Now(), kind, "%s", text).Blame(h.Student, step))
+}
+
+// storedBefore returns the last step before the given one in which the server got entries or a snapshot.
+func (h *history) storedBefore(step uint64) uint64 {
+	return backtrack.Last(backtrack.Before(h.Events(), step), func(e sim.Event) bool {
 		m, _ := e.Value.(AppendEntries)
-		return installs(e) || e.Kind == sim.EventDeliver && len(m.Entries) > 0
-	}).Step
-}
-
-func installs(e sim.Event) bool {
-	_, ok := e.Value.(InstallSnapshot)
-	return ok && e.Kind == sim.EventDeliver
-}
-
-// resetIn returns the last step before the given one in which S1 could have set its balance or
-// its snapshot: by starting, installing or applying.
-func (h *history) resetIn(step uint64) uint64 {
-	return backtrack.Last(backtrack.Before(h.Events(), step), func(e sim.Event) bool {
-		return e.Node == 0 && (e.Kind == sim.EventStart || e.Kind == sim.EventOutput || installs(e))
-	}).Step
-}
-
-// appliedIn returns the last step before the given one in which S1 applied an entry.
-func (h *history) appliedIn(index int, step uint64) uint64 {
-	return backtrack.Last(backtrack.Before(h.Events(), step), func(e sim.Event) bool {
-		a, ok := e.Value.(Applied)
-		return ok && int(a.Index) == index
+		_, installs := e.Value.(InstallSnapshot)
+		return e.Kind == sim.EventDeliver && (installs || len(m.Entries) > 0)
 	}).Step
 }

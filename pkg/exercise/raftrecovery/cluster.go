@@ -42,7 +42,7 @@ func power(s *play.Stage) *play.Problem {
 		for id := range sim.ID(servers) {
 			s.Crash(id)
 		}
-		s.Run(20 * ms)
+		s.Run(s.Between(ms, 40*ms))
 		restartAll(s)
 		c.Propose(5, 20*ms)
 	}

@@ -9,11 +9,12 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// history is a succession of leaders that S1 follows, and all that S1 has promised them.
+// history is a succession of leaders that the student's server follows, and the log that it has
+// confirmed to them.
 type history struct {
 	*play.Stage
-	scene   string // the symptom of what goes wrong now
-	bounded bool   // S1 must compact its log
+	scene  string   // the symptom of what goes wrong now
+	actors []sim.ID // they lead in turn
 
 	term      uint64
 	log       []Entry   // of the current leader, from entry 1
@@ -21,21 +22,18 @@ type history struct {
 	committed int
 	payments  int
 
-	has      []Entry // the log that S1 must have, including what its snapshot replaces
+	has      []Entry // the log that the server must have, including what its snapshot replaces
 	promised uint64  // the latest term in which it has said yes
-	voted    sim.ID  // in the current term; 0: not yet
-	bootedIn uint64  // the term of its last restart, in which it may refuse every candidate
-	boots    int
-	outputs  int // how many have been checked
-	applied  int // its last entry since it started
-	reached  int // the last entry that it has ever applied or got in a snapshot
-	saved    int // applied, when it last had to write its log
+	votedFor sim.ID  // in this term
+	rebooted bool    // in this term
+	outputs  int     // how many have been checked
+	reached  int     // the last entry that it has ever applied or got in a snapshot
 }
 
-// startFollower makes S1 a server among actors.
+// startFollower makes the student's server one among actors.
 func startFollower(s *play.Stage) *history {
 	s.Talk("Server", &play.Cast{})
-	return &history{Stage: s, term: 5 + s.Rand.Uint64N(20)}
+	return &history{Stage: s, actors: s.Others(), term: 5 + s.Rand.Uint64N(20), votedFor: Nobody}
 }
 
 // summary is the snapshot of a whole log.
@@ -46,12 +44,14 @@ func summary(log []Entry) (s Snapshot) {
 	return s
 }
 
-func leaderOf(term uint64) sim.ID { return sim.ID(1 + term%4) }
+// actor returns the leader of a term.
+func (h *history) actor(term uint64) sim.ID { return h.actors[term%uint64(len(h.actors))] }
 
 // elect begins a term whose leader has this log.
 func (h *history) elect(log []Entry) {
 	h.earlier = append(h.earlier, h.log)
-	h.term, h.log, h.voted = h.term+1, log, 0
+	h.term, h.log = h.term+1, log
+	h.votedFor, h.rebooted = Nobody, false
 }
 
 // pay gives the leader n more entries.
@@ -63,139 +63,98 @@ func (h *history) pay(n int) {
 }
 
 func (h *history) reboot() {
-	h.Reboot(0)
-	h.applied, h.boots, h.bootedIn = 0, h.boots+1, h.term
+	reboot(h.Stage)
+	h.rebooted = true
 }
 
-// expect sends S1 a message, once more if it crashes before it answers, and judges the
-// answer, which it returns, and the outputs. Silence is as good as a refusal.
-func (h *history) expect(from sim.ID, message, want any, reason string) any {
-	answer := h.Ask(from, message)
+// deliver sends the server a message, and once more if it crashes before it answers. It returns
+// the answer, and whether the server has crashed.
+func (h *history) deliver(from sim.ID, message any) (answer any, crashed bool) {
+	answer = h.Ask(from, message)
 	h.readOutputs()
-	if !h.Failed() && !h.Up(0) {
-		if h.reboot(); answer == nil {
-			return h.expect(from, message, want, reason)
-		}
+	if h.Failed() || h.Up(h.Student) {
+		return answer, false
 	}
-	_, vote := want.(Vote) // it need not repeat a vote, and may have saved one that it never sent
-	mayRefuse := !agrees(want) || vote && (h.voted == from || h.bootedIn == h.term)
-	if h.Problem != nil || answer == want || mayRefuse && !agrees(answer) {
-		return answer
+	if h.reboot(); answer == nil {
+		answer, _ = h.deliver(from, message)
 	}
-	kind, what := h.scene, describe(message)
-	if got, _ := answer.(Appended); got.Success && kind != "history" {
-		kind += ", yes"
-	}
-	step := backtrack.Received[any](h.Events(), 0)
-	var text string
-	switch {
-	case answer == nil:
-		kind, text = "mute", fmt.Sprintf("S1 did not answer %s.", what)
-	case agrees(answer) == agrees(want):
-		text = fmt.Sprintf("S1 gave the wrong reply to %s. Expected reply: %s. Yours: %s.", what, sim.Show(want), sim.Show(answer))
-	case agrees(answer):
-		text, step = fmt.Sprintf("S1 said yes to %s, although %s.", what, reason), h.boundIn(from, message, step)
-	default:
-		text, step = fmt.Sprintf("S1 refused %s, although %s.", what, reason), h.boundIn(from, message, step)
-	}
-	h.Report(play.Wrong(h.Now(), kind, "%s", text).Blame(0, step))
-	return answer
+	return answer, true
 }
 
-// readOutputs checks that S1 applies only committed entries, each once between two
-// crashes, and none that a snapshot on its disk must have replaced.
+// readOutputs compares what the server has applied with the leader's log.
 func (h *history) readOutputs() {
 	for _, out := range h.Outputs()[h.outputs:] {
 		h.outputs++
-		a, ok := out.Value.(Applied)
-		switch i := int(a.Index); {
-		case !ok:
-		case i > h.committed || i < 1:
-			wrong := play.Wrong(out.At, h.scene, "S1 applied entry %d, but the log is committed only up to index %d.", a.Index, h.committed)
-			h.Report(wrong.Blame(0, h.resetIn(out.Step)))
-		case a.Command != h.log[i-1].Command:
-			wrong := play.Wrong(out.At, h.scene, "S1 applied the wrong payment at index %d. Expected Command: %d. Yours: %d.", i, h.log[i-1].Command, a.Command)
-			h.Report(wrong.Blame(0, h.resetIn(out.Step)))
-		case a.Balance != summary(h.log[:i]).Balance:
-			wrong := play.Wrong(out.At, h.scene, "S1 has the wrong balance after entry %d. Expected balance: %d. Yours: %d.", i, summary(h.log[:i]).Balance, a.Balance)
-			h.Report(wrong.Blame(0, h.resetIn(out.Step)))
-		case i <= h.applied:
-			wrong := play.Wrong(out.At, h.scene, "S1 has applied entry %d after entry %d, with no crash in between.", i, h.applied)
-			h.Report(wrong.Blame(0, h.resetIn(out.Step)))
-		case h.bounded && i-1+Most <= h.saved:
-			wrong := play.Wrong(out.At, "bloated", "S1 had applied %d entries before its crash, but starts again at entry %d, which a snapshot should have replaced.", h.saved, i)
-			h.Report(wrong.Blame(0, h.appliedIn(h.saved, out.Step)))
-		default:
-			h.applied, h.reached = i, max(h.reached, i)
+		a, _ := out.Value.(Applied)
+		h.reached = max(h.reached, int(a.Index))
+		if i := int(a.Index); i > 0 && i <= h.committed && a.Command != h.log[i-1].Command {
+			p := h.Accuse(out.At, h.scene, "applied the wrong payment at index %d. Expected Command: %d. Yours: %d.", i, h.log[i-1].Command, a.Command)
+			h.Report(p.Blame(h.Student, h.storedBefore(out.Step)))
 		}
 	}
 }
 
-// confirmed describes the log that S1 must have.
+// confirmed describes the log that the server must have.
 func (h *history) confirmed() string {
 	return fmt.Sprintf("it has confirmed a log that ends with entry %d of term %d", len(h.has), summary(h.has).Term)
 }
 
-// bring sends a message after which S1's log matches the leader's up to end.
-func (h *history) bring(message any, end int) {
-	before, boots, reason := h.applied, h.boots, h.confirmed()
-	if _, ok := message.(InstallSnapshot); ok {
-		reason = "it comes from the current leader"
+// bring sends a message after which the server's log matches the leader's up to end. It reports
+// whether the server has crashed meanwhile.
+func (h *history) bring(message any, end int) bool {
+	answer, crashed := h.deliver(h.actor(h.term), message)
+	if want := (Appended{Term: h.term, Success: true, Index: uint64(end)}); answer != want {
+		h.reject(message, answer, want)
 	}
-	h.expect(leaderOf(h.term), message, Appended{Term: h.term, Success: true, Index: uint64(end)}, reason)
 	if h.promised = h.term; end > play.CommonPrefix(h.log, h.has) {
 		h.has = h.log[:end]
-		if h.boots == boots {
-			h.saved = max(h.saved, before)
-		}
 	}
+	return crashed
 }
 
-// replicate sends S1 the leader's entries up to end, from where their logs differ.
+// replicate sends the leader's entries up to end, from where the two logs differ.
 func (h *history) replicate(end int) {
-	last, boots, due := summary(h.log[:min(end, play.CommonPrefix(h.log, h.has))]), h.boots, min(end, h.committed)
-	h.bring(AppendEntries{Term: h.term, PrevIndex: last.Index, PrevTerm: last.Term, Entries: h.log[last.Index:end], Commit: uint64(h.committed)}, end)
-	if h.boots == boots && h.reached < due {
-		wrong := play.Wrong(h.Now(), h.scene, "S1 has not applied entry %d, although it is committed.", due)
-		h.Report(wrong.Blame(0, h.resetIn(backtrack.Received[any](h.Events(), 0))))
+	last, due := summary(h.log[:min(end, play.CommonPrefix(h.log, h.has))]), min(end, h.committed)
+	m := AppendEntries{Term: h.term, PrevIndex: last.Index, PrevTerm: last.Term, Entries: h.log[last.Index:end], Commit: uint64(h.committed)}
+	if crashed := h.bring(m, end); !crashed && h.reached < due {
+		p := h.Accuse(h.Now(), h.scene, "has not applied entry %d, although it is committed.", due)
+		h.Report(p.Blame(h.Student, h.storedBefore(backtrack.Received[any](h.Events(), h.Student))))
 	}
 }
 
-// offer sends S1 a snapshot of the first end entries.
+// offer sends a snapshot of the first end entries.
 func (h *history) offer(end int) {
 	h.committed, h.reached = max(h.committed, end), max(h.reached, end)
 	h.bring(InstallSnapshot{h.term, summary(h.log[:end])}, end)
 }
 
-// solicit asks for S1's vote, for a candidate whose log is S1's without the last
-// missing entries.
+// solicit asks for a vote, for a candidate whose log is the server's without the last missing
+// entries. After a restart, the server may have saved a vote that it never sent.
 func (h *history) solicit(from sim.ID, missing int) {
-	last, reason := summary(h.has[:max(0, len(h.has)-missing)]), h.confirmed()
-	yes := int(last.Index) == len(h.has)
-	if h.voted == from && !yes {
-		return // either answer is safe
-	}
-	if h.voted != 0 && h.voted != from {
-		yes, reason = false, fmt.Sprintf("it has voted for S%d in this term", h.voted+1)
-	}
-	request := RequestVote{Term: h.term, LastIndex: last.Index, LastTerm: last.Term}
-	if agrees(h.expect(from, request, Vote{Term: h.term, Granted: yes}, reason)) {
-		h.voted, h.promised = from, h.term
+	last := summary(h.has[:max(0, len(h.has)-missing)])
+	request, upToDate := RequestVote{Term: h.term, LastIndex: last.Index, LastTerm: last.Term}, int(last.Index) == len(h.has)
+	answer, _ := h.deliver(from, request)
+	switch granted := agrees(answer); {
+	case granted && (upToDate || h.votedFor == from):
+		h.votedFor, h.promised = from, h.term
+	case granted || upToDate && h.votedFor == Nobody && !h.rebooted:
+		h.reject(request, answer, Vote{Term: h.term, Granted: upToDate})
 	}
 }
 
-// stale sends S1 a heartbeat or a snapshot of a term that it knows to be over.
+// stale sends a heartbeat or a snapshot of a term that the server knows to be over.
 func (h *history) stale(snapshot bool) {
 	var m any = AppendEntries{Term: h.promised - 1}
 	if snapshot {
 		m = InstallSnapshot{h.promised - 1, summary(h.log[:1+h.Rand.IntN(h.committed)])}
 	}
-	h.expect(leaderOf(h.promised-1), m, Appended{Term: h.promised}, fmt.Sprintf("it has already accepted a request in term %d", h.promised))
+	h.deliver(h.actor(h.promised-1), m)
 }
 
 // improvise mixes elections, entries, votes and crashes at random, with commits if
 // there was one before. Each leader has all committed entries, as elections ensure.
 func (h *history) improvise(snapshots bool) *play.Problem {
+	h.ApplyRules()
 	h.scene = "history"
 	for i := 0; i < 300 && h.Problem == nil; i++ {
 		switch n := h.Rand.IntN(20); {
@@ -214,11 +173,11 @@ func (h *history) improvise(snapshots bool) *play.Problem {
 		case n < 12:
 			h.replicate(max(0, len(h.log)-h.Rand.IntN(4)))
 		case n < 15:
-			h.solicit(leaderOf(h.Rand.Uint64()), h.Rand.IntN(2))
+			h.solicit(h.actor(h.Rand.Uint64()), h.Rand.IntN(2))
 		case n < 17:
 			h.stale(snapshots)
 		case n < 18:
-			h.Apply(sim.CrashAfter(0, 0, 1+h.Rand.IntN(6)))
+			h.Apply(sim.CrashAfter(0, h.Student, 1+h.Rand.IntN(6)))
 		default:
 			h.reboot()
 		}

@@ -1,6 +1,7 @@
 package raftrecovery
 
 import (
+	"slices"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise/internal/backtrack"
@@ -8,84 +9,84 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// followers are actors that elect S1. S2 and S3 confirm all entries; S4 has none, and
-// every snapshot for it gets lost.
+// followers are actors that elect the student's server. Two of them confirm all entries. The
+// laggard has none, and every snapshot for it gets lost.
 type followers struct {
 	*play.Stage
+	helpers    []sim.ID
+	laggard    sim.ID
 	voting     bool
-	stood, led uint64 // the latest terms in which S1 was a candidate, and the leader
-	offered    *InstallSnapshot
+	stood, led uint64 // the latest terms in which the server was a candidate, and the leader
+	offered    bool
 }
 
 func startCandidate(s *play.Stage) *followers {
-	f := &followers{Stage: s}
+	others := s.Others()
+	f := &followers{Stage: s, helpers: others[:2], laggard: others[2]}
 	s.Talk("Server", &play.Cast{Answers: f.answer})
 	return f
 }
 
-func (f *followers) answer(me, _ sim.ID, message any) []play.Line {
-	say := func(answer any) []play.Line { return []play.Line{{From: me, After: ms, Message: answer}} }
+func (f *followers) answer(me, from sim.ID, message any) []play.Line {
+	say := func(answer any) []play.Line { return []play.Line{{From: me, To: from, After: ms, Message: answer}} }
 	switch m := message.(type) {
 	case RequestVote:
 		if f.stood = m.Term; f.voting {
 			return say(Vote{Term: m.Term, Granted: true})
 		}
 	case AppendEntries:
-		if f.led = m.Term; me <= 2 {
-			return say(Appended{Term: m.Term, Success: true, Index: m.PrevIndex + uint64(len(m.Entries))})
-		} else if me == 3 && m.PrevIndex > 0 {
+		if f.led = m.Term; slices.Contains(f.helpers, me) {
+			return say(Appended{Term: m.Term, Success: true, Index: end(m)})
+		} else if me == f.laggard && m.PrevIndex > 0 {
 			return say(Appended{Term: m.Term, Index: 1})
 		}
 	case InstallSnapshot:
-		if me == 3 {
-			f.offered = &m
-		}
+		f.offered = f.offered || me == f.laggard
 	}
 	return nil
 }
 
-// commit elects S1, gives it n commands, and returns the log that it has applied.
-func (f *followers) commit(n int) (log []Entry) {
+// commit elects the server, gives it n commands, and returns how many entries it has applied.
+func (f *followers) commit(n int) (applied uint64) {
 	f.voting = true
 	f.Within(2*time.Second, func() bool { return f.led > 0 })
 	for command := range n {
-		f.Request(0, Propose{Command: command + 1})
+		f.Request(f.Student, Propose{Command: command + 1})
 		f.Run(5 * ms)
 	}
 	f.Run(200 * ms)
-	for _, a := range play.Outputs[Applied](f.Stage) {
-		log = append(log, Entry{Term: f.led, Command: a.Command})
+	for range play.Outputs[Applied](f.Stage) {
+		applied++
 	}
-	if len(log) < n {
-		wrong := play.Wrong(f.Now(), "other", "S1 did not apply all its commands, although a majority grants it every vote and confirms every entry. Expected number: %d. Yours: %d.", n, len(log))
-		f.Report(wrong.Blame(0, play.LastStep))
+	if applied < uint64(n) {
+		const text = "did not apply all its commands, although a majority grants it every vote and confirms every entry. Expected number: %d. Yours: %d."
+		f.Report(f.Accuse(f.Now(), "other", text, n, applied))
 	}
-	return log
+	return applied
 }
 
-// own crashes S1 at each point while it starts an election, and then as a leader that
-// has applied three commands.
+// own crashes the server at each point while it starts an election, and then as a leader that
+// has applied a few commands.
 func own(s *play.Stage) *play.Problem {
 	f := startCandidate(s)
-	expectOwnVote := func() {
-		s.Reboot(0)
-		if t := f.stood; t > 0 && agrees(s.Ask(3, RequestVote{Term: t, LastIndex: 9, LastTerm: t})) {
-			wrong := play.Wrong(s.Now(), "amnesia", "S1 voted twice in term %d: for itself before its crash, and then for S4.", t)
-			s.Report(wrong.Blame(0, backtrack.Sent[RequestVote](s.Events(), 0)))
+	tempt := func() {
+		reboot(s)
+		if f.stood > 0 {
+			s.Ask(s.Others()[0], RequestVote{Term: f.stood, LastIndex: 9, LastTerm: f.stood})
 		}
 	}
 	s.Run(ms)
 	for effects := range 6 {
-		s.Apply(sim.CrashAfter(0, 0, 1+effects))
+		s.Apply(sim.CrashAfter(0, s.Student, 1+effects))
 		s.Run(310 * ms)
-		expectOwnVote()
+		tempt()
 	}
-	last := summary(f.commit(3))
-	expectOwnVote()
-	probe := AppendEntries{Term: f.led + 1, PrevIndex: last.Index, PrevTerm: last.Term}
-	if s.Ask(1, probe) != (Appended{Term: probe.Term, Success: true, Index: last.Index}) {
-		wrong := play.Wrong(s.Now(), "unowned", "S1 did not confirm entry %d after its restart, although it had applied that entry as the leader.", last.Index)
-		s.Report(wrong.Blame(0, backtrack.Received[Propose](s.Events(), 0)))
+	last := f.commit(1 + s.Rand.IntN(5))
+	tempt()
+	probe := AppendEntries{Term: f.led + 1, PrevIndex: last, PrevTerm: f.led}
+	if s.Ask(f.helpers[0], probe) != (Appended{Term: probe.Term, Success: true, Index: last}) {
+		p := s.Accuse(s.Now(), "unowned", "did not confirm entry %d after its restart, although it had applied that entry as the leader.", last)
+		s.Report(p.Blame(s.Student, backtrack.Received[Propose](s.Events(), s.Student)))
 	}
 	return s.Problem
 }
@@ -94,25 +95,20 @@ func own(s *play.Stage) *play.Problem {
 // it. With every eighth seed, commands keep coming meanwhile.
 func offerAgain(s *play.Stage) *play.Problem {
 	f := startCandidate(s)
-	log := f.commit(Most + 3)
-	s.Ask(3, Appended{Term: f.led, Index: 1}) // an old refusal comes again
-	f.offered = nil
+	f.commit(Most + s.Rand.IntN(6))
+	s.Ask(f.laggard, Appended{Term: f.led, Index: 1}) // an old refusal comes again
+	f.offered = false
 	kind, load := "stuck", ""
-	for i := 0; i < 200 && f.offered == nil; i++ {
+	for i := 0; i < 200 && !f.offered; i++ {
 		if s.Config.Seed%8 == 0 {
 			kind, load = "stuck under load", " with a new command every 5 ms"
-			log = append(log, Entry{Term: f.led, Command: 1})
-			s.Request(0, Propose{Command: 1})
+			s.Request(s.Student, Propose{Command: 1})
 		}
 		s.Run(5 * ms)
 	}
-	if f.offered == nil {
-		wrong := play.Wrong(s.Now(), kind, "S1 has led for a second%s, but has sent S4 no snapshot, although S4 has confirmed none of its entries.", load)
-		s.Report(wrong.Blame(0, backtrack.Sent[InstallSnapshot](s.Events(), 0)))
-	} else if want := (InstallSnapshot{f.led, summary(log[:min(f.offered.Snapshot.Index, uint64(len(log)))])}); *f.offered != want {
-		wrong := play.Wrong(s.Now(), "parted", "S1 offered the wrong snapshot. Expected in term %d: %s. Yours, in term %d: %s.",
-			want.Term, sim.Show(want.Snapshot), f.offered.Term, sim.Show(f.offered.Snapshot))
-		s.Report(wrong.Blame(0, backtrack.Sent[InstallSnapshot](s.Events(), 0)))
+	if !f.offered {
+		p := s.Accuse(s.Now(), kind, "has led for a second%s, but has sent S%d no snapshot, although S%[2]d has confirmed none of its entries.", load, f.laggard+1)
+		s.Report(p.Blame(s.Student, backtrack.Sent[InstallSnapshot](s.Events(), s.Student)))
 	}
 	return s.Problem
 }

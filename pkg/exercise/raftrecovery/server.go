@@ -3,7 +3,6 @@ package raftrecovery
 import (
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/exercise/internal/backtrack"
 	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -23,7 +22,9 @@ var repertoire = play.Repertoire{
 		Disk:   sim.DiskLaw{Torn: 1},
 		Budget: sim.Budget{Events: 100_000},
 	},
-	Runs: 12,
+	Runs:   12,
+	Varied: true,
+	Rules:  rules,
 	Scenarios: []play.Scenario{
 		{Name: "promise", Points: 20, Play: promise, Expect: "After a crash, a server still remembers what it has told others: its vote, its term, and the entries that it has confirmed."},
 		{Name: "own", Points: 10, Play: own, Expect: "A leader that crashes still has the entries that it has applied, and remembers the term in which it was the leader."},
@@ -35,7 +36,20 @@ var repertoire = play.Repertoire{
 	},
 }
 
-// promise has S1 vote and confirm entries, crashes it afterwards or at each point on
+// reboot restarts the student's server. After a problem no time passes, so the diagram would show
+// a crash without a start.
+func reboot(s *play.Stage) {
+	if s.Problem == nil {
+		s.Reboot(s.Student)
+	}
+}
+
+// crashKeepingWrites crashes the student's server after so many effects, with a disk that loses nothing.
+func crashKeepingWrites(s *play.Stage, effects int) {
+	s.Apply(sim.Fault{Kind: sim.FaultCrash, Node: s.Student, Effects: effects, Kept: new(effects)})
+}
+
+// promise has the server vote and confirm entries, crashes it afterwards or at each point on
 // the way, and tests what it remembers.
 func promise(s *play.Stage) *play.Problem {
 	h := startFollower(s)
@@ -43,40 +57,41 @@ func promise(s *play.Stage) *play.Problem {
 		crash := func(scene string, during func()) {
 			if h.scene = scene; effects > 0 {
 				h.scene += ", interrupted"
-				s.Apply(sim.CrashAfter(0, 0, effects))
+				s.Apply(sim.CrashAfter(0, s.Student, effects))
 			}
 			during()
 			h.reboot()
 		}
 		h.elect(h.log[:effects])
-		crash("vote", func() { h.solicit(1, 0) })
-		h.solicit(2, 0)
+		crash("vote", func() { h.solicit(h.actor(h.term), 0) })
+		h.solicit(h.actor(h.term+1), 0)
 		h.pay(2 + 3*Most*(effects/6))
 		crash("entries", func() { h.replicate(len(h.log)) })
 		h.replicate(len(h.log))
 	}
-	for effects := 1; effects <= 6; effects++ { // the disk keeps all writes up to the crash
+	for effects := 1; effects <= 6; effects++ { // a crash between two writes must not mix two terms
 		h.elect(h.log)
-		h.solicit(1, 0)
+		h.solicit(h.actor(h.term+1), 0)
 		old := RequestVote{Term: h.term, LastIndex: 99, LastTerm: h.term - 1}
 		h.elect(h.log)
-		s.Apply(sim.Fault{Kind: sim.FaultCrash, Effects: effects, Kept: new(effects)})
-		s.Ask(2, RequestVote{Term: h.term, LastIndex: 99, LastTerm: old.LastTerm})
-		step := backtrack.Received[RequestVote](s.Events(), 0)
-		if h.reboot(); agrees(s.Ask(2, old)) {
-			wrong := play.Wrong(s.Now(), "torn", "S1 voted twice in term %d: for S2, and then for S3 after it had crashed while saving the next term.", old.Term)
-			s.Report(wrong.Blame(0, step))
-		}
+		crashKeepingWrites(s, effects)
+		s.Ask(h.actor(h.term+1), RequestVote{Term: h.term, LastIndex: 99, LastTerm: old.LastTerm})
+		h.reboot()
+		s.Ask(h.actor(h.term+1), old)
 	}
 	h.elect(h.log[:3])
-	if h.improvise(false); largecase.In(s.Config.Seed, 12) && !s.Failed() {
+	h.improvise(false)
+	if largecase.In(s.Config.Seed, 12) {
 		longLog(s)
 	}
 	return s.Problem
 }
 
-// longLog is a new run in which S1 confirms many entries that are not committed, and crashes.
+// longLog is a new run in which the server confirms many entries that are not committed, and crashes.
 func longLog(s *play.Stage) {
+	if s.ApplyRules(); s.Failed() {
+		return
+	}
 	h := startFollower(s)
 	h.scene = "long log"
 	h.pay(largecase.Size)
@@ -85,12 +100,11 @@ func longLog(s *play.Stage) {
 	h.replicate(len(h.log))
 }
 
-// compact has S1 apply exactly Most entries, with more in its log, and crash: first
+// compact has the server apply exactly Most entries, with more in its log, and crash: first
 // after its next write, then at each point of that write.
 func compact(s *play.Stage) *play.Problem {
 	s.Config.Disk.Torn = 0 // so that one of two writes may be there, and the other not
 	h := startFollower(s)
-	h.bounded = true
 	for effects := range 7 {
 		h.scene = "compacted"
 		h.pay(Most)
@@ -100,7 +114,7 @@ func compact(s *play.Stage) *play.Problem {
 		h.replicate(len(h.log) - 1)
 		if effects > 0 {
 			h.scene = "interrupted"
-			s.Apply(sim.CrashAfter(0, 0, effects))
+			s.Apply(sim.CrashAfter(0, s.Student, effects))
 		}
 		h.replicate(len(h.log))
 		h.replicate(h.committed)
@@ -112,17 +126,19 @@ func compact(s *play.Stage) *play.Problem {
 	return h.improvise(false)
 }
 
-// install brings S1 snapshots that end beyond its log, before it, within it, and at
+// install brings the server snapshots that end beyond its log, before it, within it, and at
 // an entry of an earlier or a later term. Then it crashes at each point of installing one.
 func install(s *play.Stage) *play.Problem {
 	s.Config.Disk.Torn = 0
 	h := startFollower(s)
 	offer := func(scene string, end int) {
+		h.solicit(h.actor(h.term+2*s.Rand.Uint64N(2)), 0) // the leader, or a loser
 		h.scene = scene
 		h.offer(end)
 		h.scene = "after " + scene
+		h.solicit(h.actor(h.term+1), 0)
 		h.elect(h.log)
-		h.solicit(leaderOf(h.term), 0)
+		h.solicit(h.actor(h.term), 0)
 		h.replicate(play.CommonPrefix(h.log, h.has))
 	}
 	h.pay(30)
@@ -145,20 +161,19 @@ func install(s *play.Stage) *play.Problem {
 	h.elect(older)
 	h.pay(1)
 	offer("differing", 27)
-	h.scene = "obsolete"
 	h.stale(true)
 	for effects := 1; effects <= 6; effects++ {
 		h.pay(3)
 		log := h.log
-		if s.Config.Seed%2 == 0 { // S1 gets entries that conflict with the snapshot
+		if s.Config.Seed%2 == 0 { // it gets entries that conflict with the snapshot
 			h.elect(log[:len(log)-3])
 			h.pay(4)
 		}
 		h.replicate(len(h.log))
 		h.elect(log)
 		h.scene, h.committed, h.reached = "interrupted", len(log)-1, len(log)-1
-		s.Apply(sim.Fault{Kind: sim.FaultCrash, Effects: effects, Kept: new(effects)})
-		s.Ask(leaderOf(h.term), InstallSnapshot{h.term, summary(log[:h.committed])})
+		crashKeepingWrites(s, effects)
+		s.Ask(h.actor(h.term), InstallSnapshot{h.term, summary(log[:h.committed])})
 		h.readOutputs()
 		h.reboot()
 		h.replicate(len(log) - 3) // it has these entries, or the snapshot
