@@ -14,14 +14,13 @@ import (
 // order, twice, late or never. Others[0] lies. It alone sends messages for a view too
 // early, since a replica may follow two others into a view.
 type conversation struct {
-	*dialogue
+	*play.Dialogue
 	lies     *bft.Liar
 	pending  play.Backlog
-	senders  map[any][]sim.ID // of each Prepare and Commit that has come
-	changes  map[uint64][]Change
+	senders  map[any][]sim.ID // of each Prepare and Commit that has come, and of the ViewChanges for each view
 	view     uint64
 	agreed   string
-	prepared Certificate
+	prepared string      // the value of its latest Commit
 	settled  Certificate // of the two honest others: from then on the value stays
 }
 
@@ -32,7 +31,7 @@ type proposal struct {
 }
 
 func converse(s *play.Stage, lies *bft.Liar, me sim.ID) {
-	c := &conversation{dialogue: newDialogue(s, me), lies: lies, senders: map[any][]sim.ID{}, changes: map[uint64][]Change{}}
+	c := &conversation{Dialogue: newDialogue(s, me), lies: lies, senders: map[any][]sim.ID{}}
 	quiet := s.Rand.Uint64N(3) // so many views pass without votes
 	for view := uint64(0); view < quiet+6 && s.Problem == nil; view += 1 + s.Rand.Uint64N(5)/4 {
 		value, liar := c.open(view), c.Others[0]
@@ -61,9 +60,9 @@ func (c *conversation) open(view uint64) string {
 	leader, liar := Leader(view), c.Others[0]
 	for waits := leader == c.Me || c.Rand.IntN(3) > 0; waits && c.view < view; {
 		c.view, c.agreed = c.view+1, ""
-		expire(c.dialogue, c.view, c.prepared)
+		expire(c.Dialogue, c.view)
 	}
-	asked := []Change{{liar, view, Certificate{}}, {c.Others[1], view, c.settled}, {c.Others[2], view, c.settled}}
+	asked := changes(c.Others, view, forgery(c.Rand, view), c.settled, c.settled)
 	if view > 0 {
 		for _, a := range asked {
 			c.pending.Post(ViewChange{view, a.Prepared}, a.From)
@@ -88,7 +87,7 @@ func (c *conversation) open(view uint64) string {
 	}
 	c.pending.Post(p, leader)
 	if c.view < view {
-		c.overtake(c.view, p.message.(NewView))
+		overtake(c.Dialogue, c.view, p.message.(NewView))
 		c.view = view
 		c.agree(offer.Value)
 	}
@@ -128,38 +127,31 @@ func (c *conversation) hear(message any, from sim.ID) {
 	case Prepare, Commit:
 		c.count(m, from)
 	case ViewChange:
-		if !slices.ContainsFunc(c.changes[m.View], func(a Change) bool { return a.From == from }) {
-			c.changes[m.View] = append(c.changes[m.View], Change{from, m.View, m.Prepared})
-		}
+		c.count(m.View, from)
 	}
-	if asked := c.changes[c.view]; c.agreed == "" && Leader(c.view) == c.Me && len(asked) == 2 {
-		value := cmp.Or(c.settled.Value, c.prepared.Value, wishes[c.Me])
-		due = append(due, NewView{c.view, append(asked, Change{c.Me, c.view, c.prepared}), value}, c.agree(value))
+	if c.agreed == "" && Leader(c.view) == c.Me && len(c.senders[c.view]) == 2 {
+		value := cmp.Or(c.settled.Value, c.prepared, wishes[c.Me])
+		due = append(due, NewView{View: c.view, Value: value}, c.agree(value))
 	} else if c.agreed == "" && offers.Value != "" && offers.View == c.view {
 		due = append(due, c.agree(offers.Value))
 	}
 	commit, _ := message.(Commit)
 	if own, ids := (Commit{c.view, c.agreed}), c.senders[Prepare{c.view, c.agreed}]; len(ids) >= 3 && !slices.Contains(c.senders[own], c.Me) {
-		commit, c.prepared = own, Certificate{View: c.view, Value: c.agreed}
-		if len(ids) == 3 { // of four votes it may show any three
-			c.prepared.Votes = votes(ids, c.view, c.agreed)
-		}
+		commit, c.prepared = own, c.agreed
 		due = append(due, c.count(own, c.Me))
 		if c.needsLiar(ids) {
 			ballots = append(ballots, Prepare{View: c.view})
 		}
 	}
-	if ids := c.senders[commit]; len(ids) >= 3 && !c.decided {
-		c.committed = commit.Value
-		if commit.View == c.view && slices.Contains(ids, c.Me) {
-			due = append(due, Decided{commit.Value})
-			if c.needsLiar(ids) {
-				ballots = append(ballots, Commit{View: c.view})
-			}
+	// It must decide only in a view in which it commits, since the views never end.
+	if ids := c.senders[commit]; len(ids) >= 3 && commit.View == c.view && slices.Contains(ids, c.Me) && len(c.Outputs()) == 0 {
+		due = append(due, Decided{commit.Value})
+		if c.needsLiar(ids) {
+			ballots = append(ballots, Commit{View: c.view})
 		}
 	}
 	c.lies.Relies(c.Stage, func() []any {
-		c.Deliver(message, from, fmt.Sprintf("in view %d", c.view), c.reactions(due)...)
+		c.Deliver(message, from, fmt.Sprintf("in view %d", c.view), due...)
 		return ballots
 	})
 }

@@ -1,6 +1,7 @@
 package certificate
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -71,7 +72,7 @@ func newCertificate(r *sim.Rand, view uint64, value, flaw string) Certificate {
 	if flaw != "" {
 		c.Votes = c.Votes[:3]
 	}
-	r.Shuffle(len(c.Votes), func(i, j int) { c.Votes[i], c.Votes[j] = c.Votes[j], c.Votes[i] })
+	c.Votes = shuffled(r, c.Votes)
 	switch i := r.IntN(3); flaw {
 	case flaws[0]:
 		c.Votes = c.Votes[:2]
@@ -83,6 +84,11 @@ func newCertificate(r *sim.Rand, view uint64, value, flaw string) Certificate {
 		c.Votes[i].View ^= 1 // an earlier or a later one
 	}
 	return c
+}
+
+// forgery makes a certificate that proves nothing. It claims any value, in any view up to this one.
+func forgery(r *sim.Rand, view uint64) Certificate {
+	return newCertificate(r, r.Uint64N(view+1), wishes[r.IntN(len(wishes))], flaws[r.IntN(len(flaws))])
 }
 
 func judgeProof(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
@@ -139,9 +145,16 @@ func judgeChoice(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 		{"the only certificate is in a request for a different view", []Change{first, second, third, ask(r.IntN(4), view^1, proven(1, "red"))}, Choice{true, ""}},
 		{"four replicas ask for the view, and one of them has a certificate", []Change{first, second, third, ask(3, view, proven(view-1, "red"))}, Choice{true, "red"}},
 	}
-	for _, flaw := range flaws {
-		list = append(list, situation{"red is proven, and a later certificate for blue has " + flaw, []Change{ask(0, view, proven(r.Uint64N(view-1), "red")), ask(1, view, newCertificate(r, view-1, "blue", flaw)), third}, Choice{true, "red"}})
+	for range 6 {
+		proof, older, forged := proven(r.Uint64N(view), "red"), none, forgery(r, view)
+		if proof.View > 0 && r.Bool(0.5) {
+			older = proven(r.Uint64N(proof.View), "blue")
+		}
+		when := []string{"an earlier", "the same", "a later"}[1+cmp.Compare(forged.View, proof.View)]
+		about := fmt.Sprintf("the latest proof is for red, and another replica's certificate for %s view proves nothing", when)
+		list = append(list, situation{about, []Change{ask(0, view, proof), ask(1, view, forged), ask(2, view, older)}, Choice{true, "red"}})
 	}
+	list = append(list, situation{"the only certificate proves nothing", []Change{first, second, ask(2, view, forgery(r, view))}, Choice{true, ""}})
 	list = append(list, situation{"red is proven in views 0 and 2, and blue in view 1", []Change{ask(0, view, proven(0, "red")), ask(1, view, proven(1, "blue")), ask(2, view, proven(2, "red"))}, Choice{true, "red"}})
 	if largecase.In(seed, 20) {
 		const high = 1 << 32
@@ -152,7 +165,7 @@ func judgeChoice(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 		}
 	}
 	for _, q := range slices.Repeat(list, 3) { // each time in another order
-		r.Shuffle(len(q.changes), func(i, j int) { q.changes[i], q.changes[j] = q.changes[j], q.changes[i] })
+		q.changes = shuffled(r, q.changes)
 		got := exercise.Call[Choice](s, "Choose", Asked{view, q.changes})
 		if len(q.changes) == Replicas && q.changes[3].Prepared.Value != "" && got == (Choice{true, ""}) {
 			continue // the first three changes are a quorum, so the fourth may be ignored

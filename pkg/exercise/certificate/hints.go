@@ -38,7 +38,7 @@ var laterHints = map[string][]string{
 			"In `leave`, add 1 to `r.View`, set `r.Agreed = \"\"`, and keep `r.Prepared`. Then call `lesson.SendAll(env, ViewChange{View: r.View, Prepared: r.Prepared})`.",
 	},
 	"lead": {
-		"Store every change, even an early one. `Choose` tells the primary whether it may begin, and what it must propose. While `r.Agreed` is empty, the view has not begun. So `leave` must clear it, which the check of step 5 does not test.",
+		"Store every change, even an early one. `Choose` tells the primary whether it may begin, and what it must propose. While `r.Agreed` is empty, the view has not begun. So `leave` must clear it.",
 		"In `gather`, set `r.Changes = append(r.Changes, c)`, and get `choice := Choose(certificate.Asked{View: r.View, Changes: r.Changes})`. Return unless all three hold: `choice.Enough`, `r.Agreed == \"\"` and `certificate.Leader(r.View) == env.ID()`. Let `value` be `choice.Value`, or `r.Wish` if that is empty. Call `lesson.SendAll(env, NewView{View: r.View, Changes: r.Changes, Value: value})`, and then `r.agree(env, value)`.",
 	},
 	"follow": {

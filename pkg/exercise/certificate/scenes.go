@@ -1,10 +1,8 @@
 package certificate
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise/internal/bft"
@@ -23,6 +21,8 @@ const (
 var repertoire = play.Repertoire{
 	Config: sim.Config{Nodes: Replicas, Names: []string{"R0", "R1", "R2", "R3"}, Link: sim.Link{Latency: sim.Constant(10 * ms)}, Budget: sim.Budget{Events: 50_000}},
 	Runs:   12,
+	Varied: true,
+	Rules:  rules,
 	Scenarios: []play.Scenario{
 		{Name: "agree", Points: 20, Play: agree, Expect: "A replica accepts the primary's first proposal, sends Commit after three matching Prepares, and decides exactly once, after three matching Commits."},
 		{Name: "leave", Points: 10, Play: leave, Expect: "A replica that leaves a view reports the value that it prepared most recently, and from then on does not vote in older views."},
@@ -35,256 +35,240 @@ var repertoire = play.Repertoire{
 
 var wishes = []string{"red", "blue", "green", "gold"}
 
-// wish tells replicas what their clients would like.
-func wish(s *play.Stage, replicas ...sim.ID) {
-	for _, id := range replicas {
-		s.RequestAt(0, id, Wish{wishes[id]})
-	}
-}
-
-// expire waits for the replica's timer, which must make it ask for that view.
-func expire(d *dialogue, view uint64, prepared Certificate) {
-	before := d.Stats().Sent
-	d.Within(Patience<<view, func() bool { return d.Stats().Sent > before })
-	d.Reacts(fmt.Sprintf("the end of view %d", view-1), ViewChange{view, prepared})
-}
-
-// agree plays view 0 to a backup.
+// agree plays view 0 to any replica. One of the others sends votes that do not count.
 func agree(s *play.Stage) *play.Problem {
-	ids := s.Rand.Perm(Replicas - 1)
-	a, b := sim.ID(1+ids[1]), sim.ID(1+ids[2])
-	d := newDialogue(s, sim.ID(1+ids[0]))
-	d.Ignores("a proposal from a replica other than the primary", PrePrepare{"blue"}, a)
-	d.Ignores("a Prepare before the proposal", Prepare{0, "red"}, a)
-	d.Tell(PrePrepare{"red"}, 0)
-	d.Reacts("the primary's first proposal", Prepare{0, "red"})
-	d.Ignores("the primary's second proposal", PrePrepare{"blue"}, 0)
-	d.Ignores("the primary's first proposal again", PrePrepare{"red"}, 0)
-	if s.Config.Seed%2 == 1 { // otherwise the early one must count
-		d.Ignores("two Prepares, one of which arrived twice", Prepare{0, "red"}, a)
+	d := newDialogue(s, s.Student)
+	backups := slices.DeleteFunc(slices.Clone(d.Others), func(id sim.ID) bool { return id == 0 })
+	early, faulty := backups[0], backups[1]
+	last := d.Others[slices.IndexFunc(d.Others, func(id sim.ID) bool { return id != early && id != faulty })]
+	d.Tell(PrePrepare{"blue"}, faulty)
+	d.Tell(Prepare{0, "red"}, early)
+	propose(d)
+	if d.Me != 0 {
+		d.Hears(PrePrepare{"blue"}, 0)
+		d.Hears(PrePrepare{"red"}, 0)
 	}
-	d.Ignores("two Prepares, and one for another value", Prepare{0, "blue"}, b)
-	d.Ignores("two Prepares, and one in another view", Prepare{1, "red"}, b)
-	d.Tell(Prepare{0, "red"}, 0)
+	if s.Rand.Bool(0.5) { // otherwise the early one must count
+		d.Hears(Prepare{0, "red"}, early)
+	}
+	d.Hears(Prepare{0, "blue"}, faulty)
+	d.Hears(Prepare{1, "red"}, faulty)
+	d.Tell(Prepare{0, "red"}, last)
 	d.Reacts("three Prepares, counting its own", Commit{0, "red"})
-	d.Tell(Commit{0, "red"}, a, a)
-	d.Tell(Commit{0, "blue"}, b)
-	d.Ignores("two Commits, and others that do not count", Commit{1, "red"}, b)
-	d.Tell(Commit{0, "red"}, 0)
+	d.Hears(Commit{0, "red"}, early, early)
+	d.Hears(Commit{0, "blue"}, faulty)
+	d.Hears(Commit{1, "red"}, faulty)
+	d.Tell(Commit{0, "red"}, last)
 	d.Reacts("three Commits, counting its own", Decided{"red"})
-	d.Ignores("a fourth Commit", Commit{0, "red"}, b)
-	if s.Config.Seed%4 == 0 && !s.Failed() {
-		d = newDialogue(s, d.Me)
-		d.mayDecide("three Commits before the proposal", Commit{0, "red"}, d.Others...)
-		d.Tell(PrePrepare{"red"}, 0)
-		d.Reacts("a proposal that arrived after three Commits", Prepare{0, "red"})
+	d.Hears(Commit{0, "red"}, faulty)
+	if s.Config.Seed%4 == 1 && bft.Passed(s) {
+		votesFirst(newDialogue(s, early))
 	}
-	if largecase.In(s.Config.Seed, 12) && !s.Failed() {
-		if flood(newDialogue(s, d.Me), a, b); s.Problem != nil {
-			s.Problem.Kind = "flood"
-		}
+	if largecase.In(s.Config.Seed, 12) && bft.Passed(s) {
+		flood(newDialogue(s, d.Me), early, faulty, last)
 	}
 	return s.Problem
 }
 
-// flood has a Byzantine backup send many votes between those of the primary and of an honest backup.
-func flood(d *dialogue, honest, byzantine sim.ID) {
+// votesFirst lets the proposal reach a backup after the votes of all others.
+func votesFirst(d *play.Dialogue) {
+	d.Hears(Prepare{0, "red"}, d.Others...)
+	d.Hears(Commit{0, "red"}, d.Others...)
 	d.Tell(PrePrepare{"red"}, 0)
-	d.Reacts("the primary's first proposal", Prepare{0, "red"})
-	d.Ignores("only two Prepares", Prepare{0, "red"}, 0)
-	d.Ignores("one Commit", Commit{0, "red"}, 0)
+	d.Reacts("a proposal that arrived after the votes of the others", Prepare{0, "red"}, Commit{0, "red"})
+}
+
+// flood has a Byzantine replica send many votes between those of two honest ones.
+func flood(d *play.Dialogue, first, faulty, last sim.ID) {
+	propose(d)
+	d.Hears(Prepare{0, "red"}, first)
+	d.Hears(Commit{0, "red"}, first)
 	for i := range largecase.Size {
-		d.Tell(Prepare{0, fmt.Sprint("grey ", i)}, byzantine)
-		d.Tell(Commit{0, fmt.Sprint("grey ", i)}, byzantine)
+		d.Tell(Prepare{0, fmt.Sprint("grey ", i)}, faulty)
+		d.Tell(Commit{0, fmt.Sprint("grey ", i)}, faulty)
 	}
-	d.Reacts("many votes of one replica for other values")
-	d.Tell(Prepare{0, "red"}, honest)
+	d.Hears(Prepare{0, "grey"}, faulty)
+	d.Tell(Prepare{0, "red"}, last)
 	d.Reacts(fmt.Sprintf("three Prepares, with %d for other values before the third", largecase.Size), Commit{0, "red"})
-	d.Tell(Commit{0, "red"}, honest)
+	d.Tell(Commit{0, "red"}, last)
 	d.Reacts(fmt.Sprintf("three Commits, with %d for other values among them", largecase.Size), Decided{"red"})
 }
 
-// leave lets view 0 time out after a value was prepared there, or nearly prepared.
+// leave lets view 0 time out after a value was prepared there, nearly prepared, or not even
+// proposed. Then come late messages of that view, and Prepares of the next, whose NewView is lost.
 func leave(s *play.Stage) *play.Problem {
-	me := sim.ID(2 + s.Rand.IntN(2))
-	d := newDialogue(s, me)
-	d.Tell(PrePrepare{"red"}, 0)
-	d.Reacts("the primary's first proposal", Prepare{0, "red"})
-	d.Ignores("only two Prepares", Prepare{0, "red"}, 5-me)
-	var prepared Certificate
-	if s.Config.Seed%2 == 1 {
-		d.Tell(Prepare{0, "red"}, 0)
-		d.Reacts("three Prepares, counting its own", Commit{0, "red"})
-		prepared = Certificate{0, "red", []Vote{{me, 0, "red"}, {5 - me, 0, "red"}, {0, 0, "red"}}}
+	d := newDialogue(s, s.Student)
+	if got := s.Config.Seed % 3; got > 0 {
+		propose(d)
+		d.Hears(Prepare{0, "red"}, d.Others[:got]...)
 	}
-	expire(d, 1, prepared)
-	d.Ignores("a Prepare for a view that it has left", Prepare{0, "red"}, 0)
-	d.Ignores("a proposal for a view that it has left", PrePrepare{"blue"}, 0, 1)
-	if prepared.Value != "" {
-		d.mayDecide("three Commits for another view", Commit{0, "red"}, 0, 5-me)
+	expire(d, 1)
+	d.Hears(PrePrepare{"red"}, d.Others...)
+	d.Hears(Prepare{0, "red"}, d.Others...)
+	d.Hears(Commit{0, "red"}, d.Others[:2]...)
+	if d.Me != Leader(1) {
+		d.Hears(Prepare{1, "red"}, d.Others...)
 	}
-	expire(d, 2, prepared)
-	asked := []Change{{0, 1, Certificate{}}, {1, 1, Certificate{}}, {5 - me, 1, Certificate{}}}
-	d.Ignores("a NewView for a view that it has left", NewView{1, asked, "blue"}, 1)
+	expire(d, 2)
 	return s.Problem
 }
 
-// lead has others ask R2 for view 2, where it is free, and for view 6, where one of
-// them has a later certificate than its own.
+// lead has others ask the replica for two of its views. It is free in the first, and in the
+// second one of them has a later certificate than its own.
 func lead(s *play.Stage) *play.Problem {
-	d := newDialogue(s, 2)
-	a, b, c, none := d.Others[0], d.Others[1], d.Others[2], Certificate{}
-	expire(d, 1, none)
-	d.Ignores("one early ViewChange for a view that it leads", ViewChange{2, none}, a)
-	d.Ignores("three ViewChanges for a view that it does not lead", ViewChange{1, none}, a, b)
-	expire(d, 2, none)
-	d.Ignores("three ViewChanges for an earlier view", ViewChange{1, none}, c)
-	d.Ignores("two ViewChanges for a view that it leads, and one for another view", ViewChange{3, none}, c)
-	d.Tell(ViewChange{2, none}, b)
-	d.Reacts("three ViewChanges without certificates for a view that it leads", NewView{2, []Change{{2, 2, none}, {a, 2, none}, {b, 2, none}}, wishes[2]}, Prepare{2, wishes[2]})
-	d.Ignores("a fourth ViewChange for a view that it leads", ViewChange{2, newCertificate(s.Rand, 1, "late", "")}, c)
-	d.Tell(Prepare{2, wishes[2]}, a, b)
-	d.Reacts("three Prepares, counting its own", Commit{2, wishes[2]})
-	own := Certificate{View: 2, Value: wishes[2]}
-	for view := uint64(3); view <= 6; view++ {
-		expire(d, view, own)
-		d.Ignores("a late ViewChange for a view that it used to lead", ViewChange{2, none}, a)
+	d := newDialogue(s, s.Student)
+	a, b, c, mine := d.Others[0], d.Others[1], d.Others[2], wishes[d.Me]
+	view := uint64(2 + s.Other(2)) // its first one after view 1
+	for v := uint64(1); v < view; v++ {
+		expire(d, v)
 	}
-	shown := []Certificate{newCertificate(s.Rand, 4, "gold", ""), newCertificate(s.Rand, 3, "red", "")}
-	if s.Config.Seed%2 == 0 {
-		shown[1] = newCertificate(s.Rand, 5, "red", flaws[0])
+	d.Hears(ViewChange{View: view}, a)
+	d.Hears(ViewChange{View: view - 1}, a, b)
+	expire(d, view)
+	d.Hears(ViewChange{View: view - 1}, c)
+	d.Hears(ViewChange{View: view + 1}, c)
+	d.Tell(ViewChange{View: view}, b)
+	d.Reacts("three ViewChanges without certificates for a view that it leads", NewView{View: view, Value: mine}, Prepare{view, mine})
+	d.Hears(ViewChange{view, newCertificate(s.Rand, view-1, "late", "")}, c)
+	d.Tell(Prepare{view, mine}, a, b)
+	d.Reacts("three Prepares, counting its own", Commit{view, mine})
+	next := view + Replicas
+	for v := view + 1; v <= next; v++ {
+		expire(d, v)
+		d.Hears(ViewChange{View: view}, a)
 	}
-	first, second := shown[s.Config.Seed/2%2], shown[1-s.Config.Seed/2%2]
-	d.Ignores("two ViewChanges for a view that it leads, one of which arrived twice", ViewChange{6, first}, a, a)
-	d.Ignores("two ViewChanges for a view that it leads, and one for another view", ViewChange{7, first}, c)
-	if s.Problem != nil {
-		return s.Problem
+	proof := newCertificate(s.Rand, view+2+s.Rand.Uint64N(2), "pink", "")
+	rival := forgery(s.Rand, next)
+	if s.Rand.Bool(0.5) {
+		rival = newCertificate(s.Rand, view+1, "teal", "")
 	}
-	d.Tell(ViewChange{6, second}, b)
-	d.Reacts("three ViewChanges with certificates for a view that it leads", NewView{6, []Change{{2, 6, own}, {a, 6, first}, {b, 6, second}}, "gold"}, Prepare{6, "gold"})
-	if p := s.Problem; p != nil && strings.HasSuffix(p.Kind, "silence") {
-		s.Problem = nil // or no time would pass
-		s.Problem = cmp.Or(findOldAgreement(d), p)
-	}
+	shown := shuffled(s.Rand, []Certificate{proof, rival})
+	d.Hears(ViewChange{next, shown[0]}, a, a)
+	d.Hears(ViewChange{next + 1, shown[0]}, c)
+	d.Tell(ViewChange{next, shown[1]}, b)
+	d.Reacts("three ViewChanges with certificates for a view that it leads", NewView{View: next, Value: "pink"}, Prepare{next, "pink"})
 	return s.Problem
 }
 
-// findOldAgreement explains why R2 has not begun view 6, if it still votes for its value of view 2.
-func findOldAgreement(d *dialogue) *play.Problem {
-	d.Tell(Prepare{6, wishes[2]}, d.Others...)
-	d.Run(10 * ms)
-	if !slices.ContainsFunc(d.Said(), func(e sim.Event) bool { return e.Value == Commit{6, wishes[2]} }) {
-		return nil
-	}
-	left := slices.IndexFunc(d.Events(), func(e sim.Event) bool {
-		change, _ := e.Value.(ViewChange)
-		return e.Node == d.Me && e.Kind == sim.EventSend && change.View == 3
-	})
-	return play.Wrong(d.Now(), "old agreement", "R2 did not begin view 6, and still votes for %q, to which it agreed only in view 2.", wishes[2]).
-		Blame(d.Me, d.Events()[left].Step)
-}
-
-// follow plays new views to a backup, of which only two are right. Then come
-// two conversations, each as a new run.
+// follow plays new views to a backup, and then two conversations, each as a new run.
 func follow(s *play.Stage) *play.Problem {
-	me := sim.ID(2 + s.Rand.IntN(2))
-	d := newDialogue(s, me)
-	d.Tell(PrePrepare{"red"}, 0)
-	d.Reacts("the primary's first proposal", Prepare{0, "red"})
-	d.Ignores("the primary's second proposal", PrePrepare{"blue"}, 0)
-	s.Run(Patience)
-	d.Said()
-	a, b, c := Change{0, 1, Certificate{}}, Change{1, 1, newCertificate(s.Rand, 0, "red", "")}, Change{5 - me, 1, newCertificate(s.Rand, 0, "blue", flaws[0])}
-	right := NewView{1, []Change{a, b, c}, "red"}
-	d.Ignores("a NewView from a replica other than that view's primary", right, 0)
-	d.Ignores("a NewView with only two view changes", NewView{1, []Change{a, c}, "blue"}, 1)
-	d.Ignores("a NewView with only two view changes, one of which is listed twice", NewView{1, []Change{a, c, a}, "blue"}, 1)
-	d.Ignores("a NewView with two view changes for that view and one for another", NewView{1, []Change{a, c, {1, 2, Certificate{}}}, "blue"}, 1)
-	d.Ignores("a NewView that does not propose the prepared value", NewView{1, right.Changes, "blue"}, 1)
-	d.Tell(right, 1)
-	d.Reacts("a valid NewView", Prepare{1, "red"})
-	d.Ignores("a second proposal in the new view", NewView{1, right.Changes, "blue"}, 1)
-	d.Ignores("late Prepares for an earlier view", Prepare{0, "red"}, d.Others...)
-	d.Ignores("two Prepares in the new view", Prepare{1, "red"}, 1)
-	d.Tell(Prepare{1, "red"}, 0)
-	d.Reacts("three Prepares in the new view", Commit{1, "red"})
-	d.Ignores("a fourth Prepare", Prepare{1, "red"}, 5-me)
-	d.Ignores("a late Prepare for an earlier view", Prepare{0, "red"}, 5-me)
-	free := []Change{{0, 4, Certificate{}}, {1, 4, Certificate{}}, {5 - me, 4, Certificate{}}}
-	d.Ignores("a NewView whose view changes are for a different view", NewView{4, right.Changes, "red"}, 0)
-	d.Ignores("a NewView for a later view from the primary of the current one", NewView{4, free, "gold"}, 1)
-	bound := []Change{{0, 5, b.Prepared}, {1, 5, newCertificate(s.Rand, 2, "blue", "")}, {5 - me, 5, Certificate{}}}
-	d.Ignores("a NewView for a later view with only two view changes", NewView{5, bound[1:], "blue"}, 1)
-	d.Ignores("a NewView for a later view that does not propose the prepared value", NewView{5, bound, "red"}, 1)
-	d.overtake(1, NewView{4, free, "gold"})
-	d.Ignores("a second proposal from a primary that could choose any value", NewView{4, free, "green"}, 0)
-	d.Ignores("three Prepares for a value other than the one that it accepted", Prepare{4, "green"}, d.Others...)
-	d.mayDecide("three Commits for a value other than the one that it accepted", Commit{4, "green"}, d.Others...)
-	s.Run(Patience << 8) // into view 8
-	d.Said()
-	d.Ignores("a PrePrepare in a later view that R0 leads", PrePrepare{"blue"}, 0)
-	for _, id := range s.Rand.Perm(Replicas)[:2] {
-		if !s.Failed() {
-			bft.Play(s, func(lies *bft.Liar) { converse(s, lies, sim.ID(id)) })
+	falseViews(newDialogue(s, s.Student))
+	for _, me := range s.Others()[:2] {
+		if bft.Passed(s) {
+			bft.Play(s, func(lies *bft.Liar) { converse(s, lies, me) })
 		}
 	}
 	return s.Problem
 }
 
-// together lets three replicas decide, with a liar among them. Depending on the seed,
-// the liar says nothing of use; or it says red to some and blue to others; or it helps a lone
-// replica to decide red, or nearly so, and the others to blue; or it does so as the
-// primary of view 1.
+// falseViews sends NewViews for two views that others lead. Of each, only one is valid.
+func falseViews(d *play.Dialogue) {
+	view := uint64(1)
+	if d.Me == Leader(view) {
+		view++
+	}
+	propose(d)
+	for v := range view {
+		expire(d, v+1)
+	}
+	later := view + 2 + d.Rand.Uint64N(2)
+	if d.Me == Leader(later) {
+		later++
+	}
+	bound := changes(d.Others, view, newCertificate(d.Rand, 0, "red", ""), forgery(d.Rand, view))
+	valid := NewView{view, shuffled(d.Rand, bound), "red"}
+	distort(d, valid)
+	d.Hears(NewView{view, valid.Changes, "blue"}, Leader(view))
+	d.Tell(valid, Leader(view))
+	d.Reacts("a valid NewView", Prepare{view, "red"})
+	d.Hears(Prepare{0, "red"}, d.Others...)
+	d.Tell(Prepare{view, "red"}, d.Others[1:]...)
+	d.Reacts("three Prepares in the new view", Commit{view, "red"})
+
+	bound = changes(d.Others, later, bound[0].Prepared, newCertificate(d.Rand, later-1, "blue", ""))
+	d.Hears(NewView{later, shuffled(d.Rand, bound), "red"}, Leader(later))
+	free := NewView{later, changes(d.Others, later, forgery(d.Rand, later)), "gold"}
+	distort(d, free)
+	overtake(d, view, free)
+	d.Hears(NewView{later, free.Changes, "green"}, Leader(later))
+	d.Hears(Prepare{later, "green"}, d.Others...)
+	d.Hears(Commit{later, "green"}, d.Others...)
+
+	for v := later + 1; v <= 8; v++ {
+		expire(d, v)
+		if skipped := v - 1; skipped > later && Leader(skipped) != d.Me {
+			d.Hears(NewView{skipped, changes(d.Others, skipped), "gold"}, Leader(skipped))
+		}
+	}
+	d.Hears(PrePrepare{"blue"}, d.Others...) // R0 leads view 8
+}
+
+// distort sends copies of a valid NewView that come from the wrong replica, or lack a change.
+func distort(d *play.Dialogue, m NewView) {
+	primary := Leader(m.View)
+	d.Hears(m, slices.DeleteFunc(slices.Clone(d.Others), func(id sim.ID) bool { return id == primary })...)
+	a, b, c := m.Changes[0], m.Changes[1], m.Changes[2]
+	c.View ^= 1 // an earlier or a later one
+	for _, list := range [][]Change{{a, b}, {a, b, a}, {a, b, c}, changes(d.Others, m.View-1)} {
+		d.Hears(NewView{m.View, list, m.Value}, primary)
+	}
+}
+
+// together lets three replicas decide, with a liar among them.
 func together(s *play.Stage) *play.Problem {
-	liar, lone, seed := sim.ID(0), sim.ID(2+s.Rand.IntN(2)), s.Config.Seed
-	cast := &play.Cast{}
-	if seed%4 == 3 {
-		liar, cast.Answers = 1, falseLeader()
-	}
-	for to := range sim.ID(Replicas) {
-		value := "red"
-		if seed%4 == 1 && to == lone {
-			value = "blue"
-		}
-		if seed%4 == 0 || to == liar {
-			continue
-		}
-		if liar == 0 {
-			cast.Tell(liar, 20*ms, PrePrepare{value}, to)
-		}
-		cast.Tell(liar, 30*ms, Prepare{0, value}, to)
-		if seed%4 == 1 || to == lone {
-			cast.Tell(liar, 40*ms, Commit{0, value}, to)
-		}
-		if seed%4 >= 2 {
-			cast.Tell(liar, Patience-5*ms, ViewChange{1, Certificate{}}, to)
-			cast.Tell(liar, Patience+40*ms, Prepare{1, "blue"}, to)
-			cast.Tell(liar, Patience+50*ms, Commit{1, "blue"}, to)
-		}
-	}
-	if seed%12 == 0 {
+	cast, liar := &play.Cast{}, sim.ID(0)
+	switch s.Config.Seed % 6 {
+	case 0:
 		chatter(cast)
-	}
-	right := Decided{"red"}
-	switch {
-	case seed%4 == 0:
-		right = Decided{wishes[1]} // R1 leads view 1, and is free
-	case seed%4 == 3: // R0 is honest, and quicker
-		s.Config.Faults = isolate(lone, 26*ms)
-	case seed%8 == 6: // only the lone replica hears the Prepares, so that R1 is free
-		right = Decided{wishes[1]}
-		s.Config.Faults = isolate(lone, 36*ms)
-	case seed%8 == 2: // only it hears the Commits, and R1 not even the Prepares
-		s.Config.Faults = append(isolate(lone, 46*ms), sim.OneWay(36*ms, sim.Group{0, 2, 3}, sim.Group{1}))
+		unsettle(s)
+	case 1:
+		liar = sim.ID(s.Rand.IntN(Replicas)) // it stays silent
+		unsettle(s)
+	case 2:
+		equivocate(cast, s.Rand)
+		unsettle(s)
+	case 3:
+		liar = 1
+		favour(s, cast, liar, 26*ms) // R0 is honest, and quicker
+		cast.Answers = falseLeader()
+	case 4:
+		favour(s, cast, liar, 36*ms) // only one replica hears the Prepares, so that R1 is free
+	case 5:
+		favour(s, cast, liar, 46*ms) // only one hears the Commits, and R1 not even the Prepares
+		s.AddFaults(sim.OneWay(36*ms, sim.Group{0, 2, 3}, sim.Group{1}))
 	}
 	honest := slices.DeleteFunc([]sim.ID{0, 1, 2, 3}, func(id sim.ID) bool { return id == liar })
 	wish(s, honest...)
 	s.Open(cast, play.As("Replica", honest...))
-	p := bft.Decided[Commit](s, right, honest, 5*time.Second, "Commits")
-	if p != nil && p.Kind == "other" {
-		p.Message += " In this run, only the expected value can get three Commits if the honest replicas follow the rules."
+	return bft.Decided[Commit](s, honest, 5*time.Second, "Commits")
+}
+
+// unsettle puts the timers out of step, and has messages duplicated and reordered.
+func unsettle(s *play.Stage) {
+	s.Stagger(Patience / 2)
+	s.Config.Link = sim.Link{Latency: sim.Uniform(ms, 30*ms), Duplicate: 0.1}
+}
+
+// equivocate has R0 say blue to one replica, and red to the others.
+func equivocate(cast *play.Cast, r *sim.Rand) {
+	for i, value := range shuffled(r, []string{"red", "red", "blue"}) {
+		for _, message := range []any{PrePrepare{value}, Prepare{0, value}, Commit{0, value}} {
+			cast.Tell(0, 20*ms, message, sim.ID(1+i))
+		}
 	}
-	return p
+}
+
+// favour has the liar help a lone replica towards red in view 0, and the others to blue in view 1.
+// From the given time on, only the lone replica hears anything of view 0.
+func favour(s *play.Stage, cast *play.Cast, liar sim.ID, from time.Duration) {
+	lone, all := sim.ID(2+s.Rand.IntN(2)), []sim.ID{0, 1, 2, 3}
+	cast.Tell(liar, 20*ms, PrePrepare{"red"}, all...)
+	cast.Tell(liar, 30*ms, Prepare{0, "red"}, all...)
+	cast.Tell(liar, 40*ms, Commit{0, "red"}, lone)
+	cast.Tell(liar, Patience-5*ms, ViewChange{1, forgery(s.Rand, 1)}, all...)
+	cast.Tell(liar, Patience+40*ms, Prepare{1, "blue"}, all...)
+	cast.Tell(liar, Patience+50*ms, Commit{1, "blue"}, all...)
+	s.AddFaults(isolate(lone, from)...)
 }
 
 // chatter has R0 send useless messages of view 0 for five seconds, faster than that view times out.

@@ -324,7 +324,7 @@ func together(s *play.Stage) *play.Problem {
 	for id, value := range []string{"red", "blue", "green"} {
 		s.RequestAt(0, sim.ID(id), Wish{value})
 	}
-	lies, right := &play.Cast{}, Decided{"red"}
+	lies := &play.Cast{}
 	if s.Config.Seed%3 == 0 {
 		// V2 locks red in round 1, unheard. In round 2 V1 decides blue, with V0 and
 		// the liar, and vanishes. In round 3 V2 proposes red, with a true proof.
@@ -332,7 +332,6 @@ func together(s *play.Stage) *play.Problem {
 			sim.OneWay(90*ms, sim.Group{2}, sim.Group{0, 1}), sim.OneWay(90*ms, sim.Group{0}, sim.Group{1}), sim.Heal(190 * ms),
 			sim.Partition(230*ms, sim.Group{1}, sim.Group{0, 2, 3}), sim.Heal(390 * ms),
 		}
-		right = Decided{"blue"}
 		lies.Tell(liar, 110*ms, Prevote{1, "red"}, 2)
 		lies.Tell(liar, 210*ms, Prevote{2, "blue"}, 0, 1)
 		lies.Tell(liar, 220*ms, Precommit{2, "blue"}, 1)
@@ -354,5 +353,5 @@ func together(s *play.Stage) *play.Problem {
 		lies.Tell(liar, 220*ms, Precommit{2, "blue"}, 1, 2)
 	}
 	s.Open(lies, play.As("Validator", 0, 1, 2))
-	return bft.Decided[Precommit](s, right, []sim.ID{0, 1, 2}, 16*Length, "precommits")
+	return bft.Decided[Precommit](s, []sim.ID{0, 1, 2}, 16*Length, "precommits")
 }

@@ -16,6 +16,8 @@ type Dialogue struct {
 	*Stage
 	Me     sim.ID
 	Others []sim.ID // in random order
+	// Lenient makes Reacts demand only what is due. The exercise's rules judge all other reactions.
+	Lenient bool
 }
 
 // Alone opens the stage with one process in the role. A message takes 1 ms.
@@ -52,6 +54,13 @@ func (d *Dialogue) Tell(message any, from ...sim.ID) {
 	for _, id := range from {
 		d.Say(id, d.Me, message)
 	}
+}
+
+// Hears makes others tell the process a message, and gives it 2 ms to react. Only rules judge the reaction.
+func (d *Dialogue) Hears(message any, from ...sim.ID) {
+	d.Tell(message, from...)
+	d.Run(2 * time.Millisecond)
+	d.Said()
 }
 
 // Said is what the process has told others or output since the last call.
@@ -105,6 +114,7 @@ func (d *Dialogue) reactsWithin(limit time.Duration, to string, reactions []any)
 	began := d.Now()
 	d.Run(limit)
 	told := make([][]sim.ID, len(with))
+	attempts := make([]*Problem, len(with)) // in a lenient dialogue, what it said instead
 	for _, e := range d.Said() {
 		said := reflect.ValueOf(e.Value)
 		kind, verb := said.Type().Name(), "sent"
@@ -112,7 +122,7 @@ func (d *Dialogue) reactsWithin(limit time.Duration, to string, reactions []any)
 			verb = "output"
 		}
 		i := slices.IndexFunc(with, func(want any) bool { return reflect.TypeOf(want) == said.Type() })
-		if due := i >= 0 && wrongField(reflect.ValueOf(with[i]), said) == ""; !due && allowed(e.Value) {
+		if due := i >= 0 && wrongField(reflect.ValueOf(with[i]), said) == ""; !due && allowed(e.Value) || i < 0 && d.Lenient {
 			continue
 		}
 		if i < 0 {
@@ -123,7 +133,11 @@ func (d *Dialogue) reactsWithin(limit time.Duration, to string, reactions []any)
 		if want := reflect.ValueOf(with[i]); wrongField(want, said) != "" {
 			p := Wrong(e.At, to+": "+kind+"."+wrongField(want, said), "%s %s the wrong %s after %s. %s",
 				d.name(d.Me), verb, kind, to, d.difference("", want, said))
-			d.Report(p.Blame(d.Me, e.Step))
+			attempts[i] = p.Blame(d.Me, e.Step)
+			if d.Lenient {
+				continue
+			}
+			d.Report(p)
 			return
 		}
 		told[i] = append(told[i], e.Peer)
@@ -136,6 +150,11 @@ func (d *Dialogue) reactsWithin(limit time.Duration, to string, reactions []any)
 		if missed < 0 || d.Problem != nil {
 			continue
 		}
+		if p := attempts[i]; p != nil && len(told[i]) == 0 {
+			p.At = d.Now() // so that a rule that the attempt breaks comes first
+			d.Report(p)
+			return
+		}
 		what := "did not react with " + brief(want)
 		if len(told[i]) > 0 {
 			what = fmt.Sprintf("left out %s when it sent %s", d.name(d.Others[missed]), brief(want))
@@ -143,26 +162,4 @@ func (d *Dialogue) reactsWithin(limit time.Duration, to string, reactions []any)
 		p := Wrong(d.Now(), to+": silence", "%s %s after %s.", d.name(d.Me), what, to)
 		d.Report(p.Blame(d.Me, d.lastReceived(d.Me, began)))
 	}
-}
-
-// Decided waits until so many processes have output something. Everything that is
-// output must be right.
-func (s *Stage) Decided(right any, processes int, limit time.Duration) *Problem {
-	decided := map[sim.ID]bool{}
-	s.Within(limit, func() bool {
-		for _, out := range s.Outputs() {
-			decided[out.Node] = true
-		}
-		return len(decided) >= processes
-	})
-	for _, out := range s.Outputs() {
-		if out.Value != right {
-			return Wrong(out.At, "other", "%s has output the wrong value. Expected: %s. Yours: %s.",
-				s.name(out.Node), sim.Show(right), sim.Show(out.Value)).Blame(out.Node, out.Step)
-		}
-	}
-	if len(decided) < processes {
-		return Wrong(s.Now(), "undecided", "only %d of %d processes have decided within %v.", len(decided), processes, limit)
-	}
-	return nil
 }

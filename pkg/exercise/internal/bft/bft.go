@@ -1,5 +1,5 @@
-// Package bft holds what the checks of PBFT and Tendermint share. Both have four processes,
-// one of which lies, and quorums of three.
+// Package bft holds what the checks of the Byzantine protocols share. [Watch] makes their rules.
+// The rest is for PBFT and Tendermint, which have four processes, one liar, and quorums of three.
 package bft
 
 import (
@@ -10,7 +10,8 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-const quorum = 3
+// Quorum is the size of a quorum.
+const Quorum = 3
 
 // Liar records the Byzantine process's votes by ballot, which is a vote without its value.
 // If it votes for two values in one ballot, a process need not count either: the honest
@@ -26,10 +27,19 @@ type Liar struct {
 func Play(s *play.Stage, scene func(*Liar)) {
 	liar := &Liar{values: map[any][]string{}}
 	scene(liar)
-	if liar.discounted && s.Trial.Broken() == nil {
-		s.Problem = nil
+	if !liar.discounted {
+		return
+	}
+	s.Problem = nil
+	if Passed(s) {
 		scene(&Liar{values: map[any][]string{}, consistent: true})
 	}
+}
+
+// Passed applies the rules to a run that is over, and reports whether another run may follow.
+func Passed(s *play.Stage) bool {
+	s.ApplyRules()
+	return !s.Failed()
 }
 
 // Casts notes a vote of the liar, and reports whether to deliver it.
@@ -47,31 +57,27 @@ func (l *Liar) Casts(ballot any, value string) bool {
 func (l *Liar) Relies(s *play.Stage, step func() (ballots []any)) {
 	before := s.Problem
 	ballots := step()
-	// A missing reaction is reported at the end of the step, and a wrong one when it happens.
-	if before == nil && s.Problem != nil && s.Problem.At == s.Now() {
+	if before == nil && s.Problem != nil {
 		l.discounted = slices.ContainsFunc(ballots, func(b any) bool { return len(l.values[b]) > 1 })
 	}
 }
 
-// Decided waits until the honest processes have output the right value, and blames one that
-// has not. V is the type of vote that decides, and votes is its name in the plural.
-func Decided[V comparable](s *play.Stage, right any, honest []sim.ID, limit time.Duration, votes string) *play.Problem {
-	p := s.Decided(right, len(honest), limit)
-	if p == nil || p.Cause != nil {
-		return p
+// Decided waits until the honest processes have decided, and blames one that has not. V is the type
+// of vote that decides, and votes is its name in the plural. Processes that keep the rules agree.
+func Decided[V comparable](s *play.Stage, honest []sim.ID, limit time.Duration, votes string) *play.Problem {
+	undecided := func(id sim.ID) bool {
+		return !slices.ContainsFunc(s.Outputs(), func(out sim.Out) bool { return out.Node == id })
 	}
-	for _, id := range honest {
-		if slices.ContainsFunc(s.Outputs(), func(out sim.Out) bool { return out.Node == id }) {
-			continue
-		}
-		step, reason := firstQuorum[V](s.Events(), id), "although it had received"
-		if step == play.LastStep {
-			reason = "and had not received"
-		}
-		return play.Wrong(p.At, p.Kind, "%s had not decided after %v, %s three matching %s.",
-			s.Config.Names[id], limit, reason, votes).Blame(id, step)
+	if s.Within(limit, func() bool { return !slices.ContainsFunc(honest, undecided) }) {
+		return nil
 	}
-	return p
+	id := honest[slices.IndexFunc(honest, undecided)]
+	step, reason := firstQuorum[V](s.Events(), id), "although it had received"
+	if step == play.LastStep {
+		reason = "and had not received"
+	}
+	return play.Wrong(s.Now(), "undecided", "%s had not decided after %v, %s three matching %s.",
+		s.Config.Names[id], limit, reason, votes).Blame(id, step)
 }
 
 // firstQuorum returns the step in which a process first held a quorum of equal votes, or play.LastStep.
@@ -82,7 +88,7 @@ func firstQuorum[V comparable](events []sim.Event, id sim.ID) uint64 {
 		if !ok || e.Node != id || e.Kind != sim.EventDeliver || slices.Contains(voters[vote], e.Peer) {
 			continue
 		}
-		if voters[vote] = append(voters[vote], e.Peer); len(voters[vote]) == quorum {
+		if voters[vote] = append(voters[vote], e.Peer); len(voters[vote]) == Quorum {
 			return e.Step
 		}
 	}
