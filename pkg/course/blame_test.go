@@ -30,7 +30,7 @@ var causes = []struct {
 	{"06a", "no-writer", "S2", "Put is sent to S2 from outside", 1300},
 	{"09a", "accept-is-no-promise", "A2", "A2 receives Accept green from Ann", 31},
 	{"09a", "round-not-synced", "Ben", "Ben receives Propose green from outside", 0},
-	{"12a", "no-sync", "V2", "V2 receives Prevote pink from V0", 416}, // the lock that it forgets
+	{"12a", "no-sync", "V1", "V1 receives Propose pink from V3", 406}, // the prevote that it forgets
 	{"17a", "oldanswers", "S2", "S2 receives Letter from S4", 717},    // not S1, which waits
 	{"17a", "queues-first", "S2", "Say is sent to S2 from outside", 11},
 	{"17a", "ties", "S2", "S2 receives Letter from S3", 28},

@@ -2,6 +2,7 @@ package locking
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -18,7 +19,7 @@ func judgeConsent(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 	r := sim.NewRand(seed)
 	lock := 2 + r.IntN(5)
 	now := lock + 2 + r.IntN(5)
-	later, earlier := lock+r.IntN(now-lock), 1+r.IntN(lock-1)
+	later, earlier := lock+1+r.IntN(now-lock-1), 1+r.IntN(lock-1)
 	type question struct {
 		about string
 		right bool
@@ -34,16 +35,16 @@ func judgeConsent(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 		{"locked on this value", true, Case{"red", lock, Propose{now, "red", lock, quorum(r, lock, "red")}}},
 		{"a quorum before the lock", false, Case{"red", lock, Propose{now, "blue", earlier, quorum(r, earlier, "blue")}}},
 	}
-	claimed := []int{1, earlier, lock, later}[seed%4]
-	two := quorum(r, claimed, "blue")[:2:2]
-	for _, votes := range [][]Vote{nil, two, append(two, two[0]), quorum(r, claimed-1, "blue"), quorum(r, claimed+1, "blue"), quorum(r, claimed, "red")} {
-		p := Propose{now, "blue", claimed, votes}
-		list = append(list, question{"too few votes", false, Case{"red", lock, p}})
+	for _, shown := range []int{earlier, later} {
+		split := votes(r, shown, "blue")[:3]
+		split[2].Round++
+		two := split[:2:2]
+		for _, lie := range [][]Vote{nil, two, append(two, two[0]), split, quorum(r, shown, "red"), quorum(r, earlier, "blue")} {
+			claimed := []int{shown, 1 + r.IntN(now)}[r.IntN(2)]
+			list = append(list, question{"too few votes", false, Case{"red", lock, Propose{now, "blue", claimed, lie}}})
+		}
 	}
 	for _, q := range list {
-		if q.right && q.Locked != q.Proposal.Value && q.Proposal.ValidRound == lock {
-			continue // one liar cannot give two values a quorum in the same round
-		}
 		if exercise.Call[bool](s, "Consents", q.Case) != q.right {
 			return exercise.Outcome{Symptom: q.about, Message: misjudged(q.Case, q.right)}
 		}
@@ -69,14 +70,18 @@ func misjudged(c Case, right bool) string {
 	return fmt.Sprintf("for a validator %s, Consents %s %s %s. Expected: %t. Yours: %t.", lock, verb, p.Value, proof, right, !right)
 }
 
-// quorum is three votes for a value, and a fourth for another one.
-func quorum(r *sim.Rand, round int, value string) []Vote {
-	var votes []Vote
-	for i, id := range r.Perm(Validators) {
-		if i == 3 {
-			value += "ish"
-		}
-		votes = append(votes, Vote{sim.ID(id), round, value})
+// votes returns the votes of all validators, in random order.
+func votes(r *sim.Rand, round int, value string) (list []Vote) {
+	for _, id := range r.Perm(Validators) {
+		list = append(list, Vote{sim.ID(id), round, value})
 	}
-	return votes
+	return list
+}
+
+// quorum is three votes for a value. Somewhere among them is the liar's vote for any round, which
+// is for the same value or another.
+func quorum(r *sim.Rand, round int, value string) []Vote {
+	list := votes(r, round, value)
+	stray := Vote{list[3].From, 1 + r.IntN(2*round+4), value + []string{"", "ish"}[r.IntN(2)]}
+	return slices.Insert(list[:3], r.IntN(4), stray)
 }

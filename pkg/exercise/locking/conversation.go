@@ -23,8 +23,9 @@ type conversation struct {
 	pending           play.Backlog
 	prevotes, commits []Vote           // that have come, its own included
 	quorums           map[string][]int // the rounds in which all others prevoted a value
-	held              Propose          // what its lock makes it propose, but for the round
-	round, voted      int
+	held              Propose          // what its lock makes it propose, but for the round and the votes
+	round             int
+	began             int    // the number of events before the round
 	settled           string // may have been decided: the honest vote for nothing else
 	decided           bool
 	early             play.Backlog // the votes that came before their round
@@ -32,7 +33,7 @@ type conversation struct {
 
 // converse plays a conversation as a new run, unless the run so far has failed.
 func converse(s *play.Stage, crashes bool) *play.Problem {
-	if !s.Failed() {
+	if bft.Passed(s) {
 		bft.Play(s, func(lies *bft.Liar) { playRounds(s, lies, crashes) })
 	}
 	return s.Problem
@@ -47,7 +48,7 @@ func playRounds(s *play.Stage, lies *bft.Liar, crashes bool) {
 			c.hear(c.pending.Draw(s.Rand))
 		}
 		if crashes && s.Rand.IntN(2) == 0 && s.Now() < end+15*ms {
-			c.recalls(c.crash)
+			c.crash()
 		}
 		c.pending = c.pending[max(0, len(c.pending)-4):]
 	}
@@ -59,6 +60,7 @@ func playRounds(s *play.Stage, lies *bft.Liar, crashes bool) {
 // open begins the round, and posts what the others say in it.
 func (c *conversation) open() {
 	round, liar := c.round, c.Others[0]
+	c.began = len(c.Events())
 	c.begin(round)
 	p := Propose{Round: round, Value: cmp.Or(c.settled, []string{"pink", wish}[c.Rand.IntN(2)])}
 	if Proposer(round) == c.Me {
@@ -68,7 +70,10 @@ func (c *conversation) open() {
 	} else {
 		if past := c.quorums[p.Value]; len(past) > 0 && c.Rand.IntN(3) > 0 {
 			p.ValidRound = past[max(0, len(past)-1-c.Rand.IntN(2))]
-			p.Votes = []Vote{{liar, p.ValidRound, p.Value}, {c.Others[1], p.ValidRound, p.Value}, {c.Others[2], p.ValidRound, p.Value}}
+			p.Votes = []Vote{{liar, c.Rand.IntN(round + 2), "grey"}}
+			for _, id := range c.Others {
+				p.Votes = append(p.Votes, Vote{id, p.ValidRound, p.Value})
+			}
 		}
 		c.pending.Post(p, Proposer(round))
 	}
@@ -93,12 +98,10 @@ func (c *conversation) open() {
 func (c *conversation) crash() {
 	c.Reboot(c.Me)
 	c.Request(c.Me, Wish{wish})
-	if c.voted == c.round && Proposer(c.round) != c.Me {
+	if c.hasPrevoted() && Proposer(c.round) != c.Me {
 		c.hear(Propose{Round: c.round, Value: c.held.Value}, Proposer(c.round))
 	}
 	if c.held.ValidRound == c.round {
-		// It may lock again, and then its proof lacks its own prevote.
-		c.held.Votes = slices.DeleteFunc(c.held.Votes, func(v Vote) bool { return v.From == c.Me })
 		for _, id := range c.Others {
 			c.hear(Prevote{c.round, c.held.Value}, id)
 		}
@@ -106,7 +109,7 @@ func (c *conversation) crash() {
 }
 
 func (c *conversation) prevote(value string) Prevote {
-	c.voted, c.prevotes = c.round, append(c.prevotes, Vote{c.Me, c.round, value})
+	c.prevotes = append(c.prevotes, Vote{c.Me, c.round, value})
 	return Prevote{c.round, value}
 }
 
@@ -123,14 +126,9 @@ func (c *conversation) hear(message any, from sim.ID) {
 		about = Vote{from, m.Round, m.Value}
 		proven := m.Value != "grey" || m.ValidRound == 0
 		against := c.held.ValidRound > 0 && m.Value != c.held.Value
-		safe := from == Proposer(m.Round) && c.voted < m.Round && (!against || proven && m.ValidRound > c.held.ValidRound)
-		if safe && proven && m.Round == c.round {
+		open := m.Round == c.round && from == Proposer(m.Round) && !c.hasPrevoted()
+		if open && proven && (!against || m.ValidRound > c.held.ValidRound) {
 			due, opens = append(due, c.prevote(m.Value)), against
-		} else if safe {
-			if c.tries(message, from, Prevote{m.Round, m.Value}) {
-				c.voted = m.Round
-			}
-			return
 		}
 	case Prevote:
 		if about = (Vote{from, m.Round, m.Value}); !slices.Contains(c.prevotes, about) {
@@ -142,7 +140,7 @@ func (c *conversation) hear(message any, from sim.ID) {
 	}
 	proof := slices.DeleteFunc(slices.Clone(c.prevotes), func(v Vote) bool { return v != Vote{v.From, c.round, about.Value} })
 	if len(proof) == 3 && c.held.ValidRound < c.round {
-		c.held, c.commits = Propose{0, about.Value, c.round, proof}, append(c.commits, Vote{c.Me, c.round, about.Value})
+		c.held, c.commits = Propose{0, about.Value, c.round, nil}, append(c.commits, Vote{c.Me, c.round, about.Value})
 		due = append(due, Precommit{c.round, about.Value})
 		if c.needsLiar(proof, about) {
 			ballots = append(ballots, Prevote{Round: c.round})
@@ -168,13 +166,8 @@ func (c *conversation) hear(message any, from sim.ID) {
 func (c *conversation) expect(message any, from sim.ID, due, ballots []any) {
 	c.lies.Relies(c.Stage, func() []any {
 		c.deliver(message, from, due)
-		if p, ok := message.(Propose); ok && c.Problem != nil {
-			prevoted := func(e sim.Event) bool {
-				return e.Node == c.Me && e.Kind == sim.EventSend && e.Value == Prevote{p.Round, p.Value}
-			}
-			if !slices.ContainsFunc(c.Events(), prevoted) {
-				return nil // its prevote needs nobody else's
-			}
+		if _, ok := message.(Propose); ok && !c.hasPrevoted() {
+			return nil // its prevote needs nobody else's
 		}
 		return ballots
 	})
@@ -209,14 +202,13 @@ func (c *conversation) deliver(message any, from sim.ID, due []any) {
 			c.Tell(line.Message, line.From)
 		}
 	}
-	c.Deliver(message, from, fmt.Sprintf("in round %d", c.round), c.reactions(due)...)
+	c.Deliver(message, from, fmt.Sprintf("in round %d", c.round), due...)
 }
 
-// tries delivers a message to which the validator may react in one way, and reports whether it does.
-func (c *conversation) tries(message any, from sim.ID, reaction any) bool {
-	c.optional = []any{reaction}
-	c.deliver(message, from, nil)
-	reacted := len(c.optional) == 0
-	c.optional = nil
-	return reacted
+// hasPrevoted reports whether the validator has prevoted in this round, whether it had to or not.
+func (c *conversation) hasPrevoted() bool {
+	return slices.ContainsFunc(c.EventsFrom(c.began), func(e sim.Event) bool {
+		m, ok := e.Value.(Prevote)
+		return ok && e.Node == c.Me && e.Kind == sim.EventSend && m.Round == c.round
+	})
 }

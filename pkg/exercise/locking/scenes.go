@@ -20,6 +20,8 @@ const (
 var repertoire = play.Repertoire{
 	Config: sim.Config{Nodes: Validators, Names: []string{"V0", "V1", "V2", "V3"}, Link: sim.Link{Latency: sim.Constant(ms)}, Disk: sim.DiskLaw{Torn: 1}, Budget: sim.Budget{Events: 50_000}},
 	Runs:   12,
+	Varied: true,
+	Rules:  rules,
 	Scenarios: []play.Scenario{
 		{Name: "prevote", Points: 10, Play: prevotes, Expect: "A validator immediately prevotes the proposal from the round's proposer, and prevotes only once per round."},
 		{Name: "lock", Points: 20, Play: locks, Expect: "If three validators prevote a value in a round, a validator locks and precommits it. After that, it prevotes another value only if that value has a quorum from a later round."},
@@ -31,17 +33,25 @@ var repertoire = play.Repertoire{
 	},
 }
 
-// enter makes a scene at the start of a new run.
-func enter(s *play.Stage) *scene {
-	me := s.Rand.IntN(Validators)
-	s.Config.Requests = nil
-	s.RequestAt(0, sim.ID(me), Wish{wish})
-	return &scene{Dialogue: s.Alone(sim.ID(me), "Validator"), first: me + 2}
+// scene is a dialogue with a validator, in rounds.
+type scene struct {
+	*play.Dialogue
+	first int // the round in which the scene begins, which follows one of its own
 }
 
-// newScene makes a scene that begins after the validator's first turn to propose.
+// enter makes a scene at the start of a new run.
+func enter(s *play.Stage) *scene {
+	s.Config.Requests = nil
+	s.RequestAt(0, s.Student, Wish{wish})
+	c := &scene{s.Alone(s.Student, "Validator"), int(s.Student) + 2}
+	c.Lenient = true
+	return c
+}
+
+// newScene makes a scene that begins after the validator's first or second turn to propose.
 func newScene(s *play.Stage) *scene {
 	c := enter(s)
+	c.first += Validators * s.Rand.IntN(2)
 	c.begin(c.first)
 	c.Said()
 	return c
@@ -50,47 +60,43 @@ func newScene(s *play.Stage) *scene {
 // begin lets time pass until a round has begun, if it has not.
 func (c *scene) begin(round int) { c.Run(max(0, time.Duration(round)*Length+5*ms-c.Now())) }
 
-// offer has the proposer of a round propose.
-func (c *scene) offer(p Propose) { c.Tell(p, Proposer(p.Round)) }
+// offer has the proposer of a round propose. Only the rules judge the reaction.
+func (c *scene) offer(p Propose) { c.Hears(p, Proposer(p.Round)) }
+
+// persuade has the proposer of a round make a proposal that the validator must prevote.
+func (c *scene) persuade(what string, p Propose) {
+	c.Said()
+	c.Tell(p, Proposer(p.Round))
+	c.Reacts(what, Prevote{p.Round, p.Value})
+}
 
 // lock leads the validator to a lock on pink. Two votes of one validator count
 // once, and those for another value or round do not count.
 func (c *scene) lock(round int) {
 	c.begin(round)
-	c.offer(Propose{Round: round, Value: "pink"})
-	c.Reacts("the proposal of a new value", Prevote{round, "pink"})
-	c.Tell(Prevote{round, "pink"}, c.Others[0], c.Others[0])
-	c.Tell(Prevote{round, "grey"}, c.Others[2])
-	c.Ignores("prevotes from only two validators", Prevote{round - 1, "pink"}, c.Others[2])
+	c.persuade("the proposal of a new value", Propose{Round: round, Value: "pink"})
+	c.Hears(Prevote{round, "pink"}, c.Others[0], c.Others[0])
+	c.Hears(Prevote{round, "grey"}, c.Others[2])
+	c.Hears(Prevote{round - 1, "pink"}, c.Others[2])
 	c.Tell(Prevote{round, "pink"}, c.Others[1])
 	c.Reacts("prevotes from three validators", Precommit{round, "pink"})
-	c.Ignores("a fourth prevote", Prevote{round, "pink"}, c.Others[2])
+	c.Hears(Prevote{round, "pink"}, c.Others[2])
 }
 
-// proof is what the validator shows for that lock.
-func (c *scene) proof(round int) []Vote {
-	return []Vote{{c.Me, round, "pink"}, {c.Others[0], round, "pink"}, {c.Others[1], round, "pink"}}
-}
-
+// prevotes surrounds two valid proposals with ones that are early, late, second or from the wrong sender.
 func prevotes(s *play.Stage) *play.Problem {
 	c := newScene(s)
 	round := c.first
-	c.Ignores("a proposal for a later round", Propose{Round: round + Validators, Value: "grey"}, Proposer(round))
-	c.offer(Propose{Round: round, Value: "pink"})
-	c.Reacts("the proposal of a new value", Prevote{round, "pink"})
-	c.Ignores("a second value in the same round", Propose{Round: round, Value: "grey"}, Proposer(round))
-	c.begin(round + 2)
-	c.Tell(Propose{Round: round + 2 - Validators, Value: "grey"}, Proposer(round+2))
-	c.optional = []any{Prevote{round + 1, "grey"}} // it has not voted in that round, or since
-	c.Ignores("proposals for earlier rounds", Propose{Round: round + 1, Value: "grey"}, Proposer(round+1))
-	for _, id := range c.Others {
-		if id != Proposer(round+2) {
-			c.Tell(Propose{Round: round + 2, Value: "grey"}, id)
-		}
-	}
-	c.Reacts("proposals from validators other than the proposer")
-	c.offer(Propose{Round: round + 2, Value: "teal"})
-	c.Reacts("the proposal of a new value", Prevote{round + 2, "teal"})
+	c.offer(Propose{Round: round + Validators, Value: "grey"})
+	c.persuade("the proposal of a new value", Propose{Round: round, Value: "pink"})
+	c.offer(Propose{Round: round, Value: "grey"})
+	round += 2
+	c.begin(round)
+	c.offer(Propose{Round: round - Validators, Value: "grey"})
+	c.offer(Propose{Round: round - 1, Value: "grey"})
+	impostors := slices.DeleteFunc(slices.Clone(c.Others), func(id sim.ID) bool { return id == Proposer(round) })
+	c.Hears(Propose{Round: round, Value: "grey"}, impostors...)
+	c.persuade("the proposal of a new value", Propose{Round: round, Value: "teal"})
 	return s.Problem
 }
 
@@ -98,39 +104,30 @@ func prevotes(s *play.Stage) *play.Problem {
 // one that a proposer shows. Later a prevote comes after its round, and one before.
 func locks(s *play.Stage) *play.Problem {
 	c := newScene(s)
-	round := c.first
+	round, locked := c.first, "pink"
 	c.lock(round)
 	c.begin(round + 1)
-	const conflict = "a proposal that conflicts with its lock"
 	c.offer(Propose{Round: round + 1, Value: "grey"})
-	c.reactsAs(conflict, fmt.Sprintf("a proposal without prevotes, since it had locked on pink in round %d", round))
-	if s.Config.Seed%2 == 0 {
-		c.Tell(Prevote{round + 1, "grey"}, c.Others...)
-		c.Reacts("three prevotes for a value other than its locked one", Precommit{round + 1, "grey"})
-	}
-	c.begin(round + 2)
-	if s.Config.Seed%2 == 0 {
-		c.offer(Propose{round + 2, "pink", round, quorum(s.Rand, round, "pink")})
-		what := fmt.Sprintf("a proposal with prevotes from round %d, since it had locked on grey later, in round %d", round, round+1)
-		c.reactsAs(conflict+", with older prevotes", what)
+	if s.Config.Seed%3 == 0 {
+		c.begin(round + 2)
+		c.persuade("a proposal with prevotes that are newer than its lock", Propose{round + 2, "grey", round + 1, quorum(s.Rand, round+1, "grey")})
 	} else {
-		c.offer(Propose{round + 2, "grey", round + 1, quorum(s.Rand, round+1, "grey")})
-		what := fmt.Sprintf("a proposal with prevotes from round %d, which are newer than its lock on pink from round %d", round+1, round)
-		c.reactsAs(conflict+", with later prevotes", what, Prevote{round + 2, "grey"})
+		locked = []string{"grey", "pink"}[s.Config.Seed%3-1]
+		c.Tell(Prevote{round + 1, locked}, c.Others...)
+		c.Reacts("three prevotes in a later round than its lock", Precommit{round + 1, locked})
+		c.begin(round + 2)
+		c.offer(Propose{round + 2, "pink", round, quorum(s.Rand, round, "pink")})
 	}
 	round += 4
 	c.begin(round)
-	c.Said()
-	locked := []string{"grey", "pink"}[s.Config.Seed%2]
-	c.offer(Propose{Round: round, Value: locked})
-	c.Reacts("a new proposal of its locked value", Prevote{round, locked})
+	c.persuade("a new proposal of its locked value", Propose{Round: round, Value: locked})
 	c.Tell(Prevote{round, "teal"}, c.Others...)
 	c.Reacts("three prevotes for a value other than its locked one", Precommit{round, "teal"})
 	c.begin(round + 1)
-	c.Tell(Prevote{round + 1, "grey"}, c.Others[:2]...)
-	c.Ignores("a prevote for the next round", Prevote{round + 2, "pink"}, c.Others[0])
+	c.Hears(Prevote{round + 1, "grey"}, c.Others[:2]...)
+	c.Hears(Prevote{round + 2, "pink"}, c.Others[0])
 	c.begin(round + 2)
-	c.Ignores("a third prevote for a round that is over", Prevote{round + 1, "grey"}, c.Others[2])
+	c.Hears(Prevote{round + 1, "grey"}, c.Others[2])
 	c.Tell(Prevote{round + 2, "pink"}, c.Others...)
 	c.Reacts("three prevotes, one of which had also arrived early", Precommit{round + 2, "pink"})
 	large(s, (*scene).manyPrevotes)
@@ -162,7 +159,7 @@ func thirdPrecommit(s *play.Stage, lies *bft.Liar) {
 	equivocate()
 	c.Tell(Precommit{round, value}, c.Others[0], c.Others[0], c.Others[1])
 	equivocate()
-	c.Ignores("precommits from only two validators", Precommit{round - 1, value}, c.Others[2])
+	c.Hears(Precommit{round - 1, value}, c.Others[2])
 	what := "precommits from three validators"
 	if s.Config.Seed%3 == 1 {
 		c.lock(round + 2)
@@ -174,12 +171,12 @@ func thirdPrecommit(s *play.Stage, lies *bft.Liar) {
 		return []any{Precommit{Round: round}}
 	})
 	c.Tell(Precommit{round, value}, c.Others[2])
-	c.Ignores("further precommits, since it had already decided", Precommit{round, "grey"}, c.Others[0])
+	c.Hears(Precommit{round, "grey"}, c.Others[0])
 }
 
 // large plays a scene with many votes as a new run, for one seed in twelve.
 func large(s *play.Stage, perform func(*scene)) {
-	if !largecase.In(s.Config.Seed, 12) || s.Failed() {
+	if !largecase.In(s.Config.Seed, 12) || !bft.Passed(s) {
 		return
 	}
 	if perform(newScene(s)); s.Problem != nil {
@@ -190,13 +187,11 @@ func large(s *play.Stage, perform func(*scene)) {
 // manyPrevotes has a Byzantine validator send many prevotes before the one that completes a quorum.
 func (c *scene) manyPrevotes() {
 	round := c.first
-	c.offer(Propose{Round: round, Value: "pink"})
-	c.Reacts("the proposal of a new value", Prevote{round, "pink"})
-	c.Ignores("prevotes from only two validators", Prevote{round, "pink"}, c.Others[1])
+	c.persuade("the proposal of a new value", Propose{Round: round, Value: "pink"})
+	c.Hears(Prevote{round, "pink"}, c.Others[1])
 	for i := range largecase.Size {
 		c.Tell(Prevote{round, fmt.Sprint("grey ", i)}, c.Others[0])
 	}
-	c.Reacts("many prevotes of one validator for other values")
 	c.Tell(Prevote{round, "pink"}, c.Others[2])
 	c.Reacts(fmt.Sprintf("prevotes from three validators, with %d for other values before the third", largecase.Size), Precommit{round, "pink"})
 }
@@ -204,25 +199,22 @@ func (c *scene) manyPrevotes() {
 // manyPrecommits lets many other precommits arrive before the one that completes a quorum.
 func (c *scene) manyPrecommits() {
 	round := c.first
-	c.Ignores("precommits from only two validators", Precommit{round, "pink"}, c.Others[1:]...)
+	c.Hears(Precommit{round, "pink"}, c.Others[1:]...)
 	for i := range largecase.Size {
 		c.Tell(Precommit{round + 1 + i, "grey"}, c.Others[0])
 	}
-	c.Reacts("many precommits of one validator for later rounds")
 	c.Tell(Precommit{round, "pink"}, c.Others[0])
 	c.Reacts(fmt.Sprintf("precommits from three validators, with %d others before the third", largecase.Size), Decided{"pink"})
 }
 
-// proposes locks the validator after its first turn to propose or, with every other
-// seed, in round 1.
+// proposes locks the validator after its first turn to propose or, with some seeds, in round 1.
 func proposes(s *play.Stage) *play.Problem {
 	c := enter(s)
 	turn, locked := int(c.Me)+1, 1
-	if turn == 1 || s.Config.Seed%2 == 0 {
+	if turn == 1 || s.Config.Seed%3 > 0 {
 		if turn > 1 {
 			c.begin(1)
-			c.offer(Propose{Round: 1, Value: "teal"})
-			c.Reacts("the proposal of a new value", Prevote{1, "teal"})
+			c.persuade("the proposal of a new value", Propose{Round: 1, Value: "teal"})
 		}
 		c.begin(turn)
 		c.Reacts("its turn to propose began", Propose{Round: turn, Value: wish}, Prevote{turn, wish})
@@ -231,8 +223,8 @@ func proposes(s *play.Stage) *play.Problem {
 	}
 	c.lock(locked)
 	c.begin(turn)
-	c.Reacts("its turn to propose began, while it was locked on pink", Propose{turn, "pink", locked, c.proof(locked)}, Prevote{turn, "pink"})
-	c.Ignores("a precommit for the next round", Precommit{turn + 1, "pink"}, c.Others[0])
+	c.Reacts("its turn to propose began, while it was locked on pink", Propose{turn, "pink", locked, nil}, Prevote{turn, "pink"})
+	c.Hears(Precommit{turn + 1, "pink"}, c.Others[0])
 	c.begin(turn + 1)
 	c.Tell(Precommit{turn + 1, "pink"}, c.Others...)
 	c.Reacts("three precommits, one of which had also arrived early", Decided{"pink"})
@@ -240,118 +232,95 @@ func proposes(s *play.Stage) *play.Problem {
 }
 
 func remembers(s *play.Stage) *play.Problem {
-	if restart(s, true, 0); !s.Failed() {
-		restart(s, false, 0)
+	seed := s.Config.Seed
+	newScene(s).restart(true, 0)
+	if bft.Passed(s) {
+		newScene(s).restart(false, 0)
 	}
-	if !s.Failed() {
-		restart(s, s.Config.Seed%2 == 1, 1+int(s.Config.Seed/2%6))
+	if bft.Passed(s) {
+		newScene(s).restart(seed%2 == 1, 1+int(seed/2%6))
 	}
-	if s.Config.Seed%4 == 0 && !s.Failed() {
-		newScene(s).relock(1 + int(s.Config.Seed/4%3))
+	if seed%12 < 3 && bft.Passed(s) {
+		newScene(s).relock(1 + int(seed%3))
 	}
 	return converse(s, true)
 }
 
-// relock crashes a validator after the first few writes of its second lock. It may then have either lock.
+// relock crashes a validator after the first few writes of its second lock, and waits for its proposal.
 func (c *scene) relock(writes int) {
 	c.lock(c.first)
 	c.begin(c.first + 1)
 	crash := sim.CrashAfter(0, c.Me, writes)
 	crash.Kept = &writes
 	c.Apply(crash)
-	c.Tell(Prevote{c.first + 1, "grey"}, c.Others...)
-	c.Run(10 * ms)
+	c.Hears(Prevote{c.first + 1, "grey"}, c.Others...)
 	c.Reboot(c.Me)
 	c.begin(c.first + 3)
-	for _, e := range c.Said() {
-		if p, _ := e.Value.(Propose); p.ValidRound > 0 && !Quorum(p.Votes, p.ValidRound, p.Value) {
-			c.Fail(e.At, "mixed locks", "V%d crashed while it saved a new lock, and then proposed %s with a ValidRound of %d that its Votes do not prove.", c.Me, p.Value, p.ValidRound)
-		}
-	}
 }
 
-// restart crashes a validator that votes or locks, after the given number of effects,
-// or after all of them if that is 0. After the restart it is bound by what another one
-// has heard from it. The later prevotes come last: they may make it give up its lock,
-// or not.
-func restart(s *play.Stage, locks bool, effects int) {
-	c := newScene(s)
-	round, next, verb := c.first, c.first, "prevoted"
-	what, promise := "the proposal of a new value", any(Prevote{round, "pink"})
-	ask := func() { c.offer(Propose{Round: round, Value: "pink"}) }
+// restart crashes a validator that prevotes or locks, after the given number of effects, or after
+// all of them if that is 0. Then another value is proposed, first without proof and then with it.
+func (c *scene) restart(locks bool, effects int) {
+	round := c.first
+	if locks && c.Rand.Bool(0.5) { // the lock only renews an older one
+		c.lock(round)
+		round++
+		c.begin(round)
+	}
+	proposal := Propose{Round: round, Value: "pink"}
 	if locks {
-		ask()
-		c.Reacts(what, promise)
-		what, promise, next = "prevotes from three validators", Precommit{round, "pink"}, round+1
-		verb = "locked on"
-		ask = func() { c.Tell(Prevote{round, "pink"}, c.Others[:2]...) }
+		c.persuade("the proposal of a new value", proposal)
 	}
-	bound := true
-	if effects == 0 {
-		ask()
-		c.Reacts(what, promise)
+	if effects > 0 {
+		c.Apply(sim.CrashAfter(0, c.Me, effects))
+	}
+	if locks {
+		c.Hears(Prevote{round, "pink"}, c.Others[:2]...)
 	} else {
-		s.Apply(sim.CrashAfter(0, c.Me, effects))
-		ask()
-		s.Run(10 * ms)
-		bound = slices.ContainsFunc(c.Said(), func(e sim.Event) bool { return e.Value == promise })
+		c.offer(proposal)
 	}
-	s.Reboot(c.Me)
-	c.begin(next)
-	c.offer(Propose{Round: next, Value: "grey"})
-	if bound {
-		reason := fmt.Sprintf("a restart, since it had %s pink in round %d before the crash", verb, round)
-		c.recalls(func() { c.reactsAs("a restart, since it had voted for pink before the crash", reason) })
-	}
-	if bound && next > round {
-		c.recalls(func() {
-			c.begin(round + 3)
-			c.Reacts("a restart, although it had locked on pink before the crash", Propose{round + 3, "pink", round, c.proof(round)}, Prevote{round + 3, "pink"})
-		})
-	}
-	c.begin(round + 4)
-	c.Said()
-	c.offer(Propose{round + 4, "grey", round + 1, quorum(s.Rand, round+1, "grey")})
-	c.Reacts("a proposal that conflicts with its vote from before the crash, with later prevotes", Prevote{round + 4, "grey"})
+	c.Reboot(c.Me)
+	c.offer(Propose{Round: round, Value: "grey"})
+	c.begin(round + 1)
+	c.offer(Propose{Round: round + 1, Value: "grey"})
+	c.begin(c.first + 4) // after its own turn
+	c.persuade("a restart, and a proposal with prevotes that are newer than its lock", Propose{c.first + 4, "grey", round + 1, quorum(c.Rand, round+1, "grey")})
 }
 
-const liar sim.ID = 3
-
-// together has the liar help one validator to decide, which is then cut off, and
-// the others to another value.
+// together has the liar help one validator to decide, which is then cut off, and the others to
+// another value. Nobody hears anybody until the round of a, which may be any of the first four.
 func together(s *play.Stage) *play.Problem {
-	s.Config.Link.Latency = sim.Constant(5 * ms)
-	for id, value := range []string{"red", "blue", "green"} {
-		s.RequestAt(0, sim.ID(id), Wish{value})
-	}
+	a, b, c, liar := s.Other(0), s.Other(1), s.Other(2), s.Other(3)
+	round, start := 1+int(a), time.Duration(1+a)*Length
+	s.Config.Link.Latency = sim.Uniform(ms, 5*ms)
+	s.RequestAt(0, a, Wish{"red"})
+	s.RequestAt(0, b, Wish{"blue"})
+	s.RequestAt(0, c, Wish{"green"})
+	s.AddFaults(play.Cut(Validators, a), play.Cut(Validators, b), sim.Heal(start-20*ms))
 	lies := &play.Cast{}
 	if s.Config.Seed%3 == 0 {
-		// V2 locks red in round 1, unheard. In round 2 V1 decides blue, with V0 and
-		// the liar, and vanishes. In round 3 V2 proposes red, with a true proof.
-		s.Config.Faults = []sim.Fault{
-			sim.OneWay(90*ms, sim.Group{2}, sim.Group{0, 1}), sim.OneWay(90*ms, sim.Group{0}, sim.Group{1}), sim.Heal(190 * ms),
-			sim.Partition(230*ms, sim.Group{1}, sim.Group{0, 2, 3}), sim.Heal(390 * ms),
-		}
-		lies.Tell(liar, 110*ms, Prevote{1, "red"}, 2)
-		lies.Tell(liar, 210*ms, Prevote{2, "blue"}, 0, 1)
-		lies.Tell(liar, 220*ms, Precommit{2, "blue"}, 1)
-		lies.Tell(liar, 310*ms, Prevote{3, "red"}, 0, 2)
-		lies.Tell(liar, 320*ms, Precommit{3, "red"}, 0, 2)
+		// First c locks red, unheard. Then b decides blue, with a and the liar, and vanishes.
+		// In the third round c proposes red, with a true proof.
+		s.AddFaults(sim.OneWay(start-10*ms, sim.Group{c}, sim.Group{a, b}), sim.OneWay(start-10*ms, sim.Group{a}, sim.Group{b}), sim.Heal(start+90*ms))
+		s.AddFaults(sim.Partition(start+130*ms, sim.Group{b}, sim.Group{a, c, liar}))
+		lies.Tell(liar, start+10*ms, Prevote{round, "red"}, c)
+		lies.Tell(liar, start+110*ms, Prevote{round + 1, "blue"}, a, b)
+		lies.Tell(liar, start+120*ms, Precommit{round + 1, "blue"}, b)
+		lies.Tell(liar, start+210*ms, Prevote{round + 2, "red"}, a, c)
+		lies.Tell(liar, start+220*ms, Precommit{round + 2, "red"}, a, c)
 	} else {
-		// V0 decides red in round 1, with V2 and the liar, and vanishes. In round 2
-		// the liar helps V1 to blue.
-		s.Config.Faults = []sim.Fault{
-			sim.Partition(90*ms, sim.Group{1}, sim.Group{0, 2, 3}), sim.Heal(130 * ms),
-			sim.Partition(130*ms, sim.Group{0}, sim.Group{1, 2, 3}), sim.Heal(390 * ms),
-		}
-		if s.Config.Seed%3 == 1 {
-			s.AddFaults(sim.Crash(130*ms, 2), sim.Restart(140*ms, 2))
-		}
-		lies.Tell(liar, 110*ms, Prevote{1, "red"}, 0, 2)
-		lies.Tell(liar, 120*ms, Precommit{1, "red"}, 0)
-		lies.Tell(liar, 210*ms, Prevote{2, "blue"}, 1, 2)
-		lies.Tell(liar, 220*ms, Precommit{2, "blue"}, 1, 2)
+		// First a decides red, with c and the liar, and vanishes. Then the liar helps b to blue.
+		s.AddFaults(sim.Partition(start-10*ms, sim.Group{b}, sim.Group{a, c, liar}), sim.Heal(start+30*ms))
+		s.AddFaults(sim.Partition(start+30*ms, sim.Group{a}, sim.Group{b, c, liar}))
+		lies.Tell(liar, start+10*ms, Prevote{round, "red"}, a, c)
+		lies.Tell(liar, start+20*ms, Precommit{round, "red"}, a)
+		lies.Tell(liar, start+110*ms, Prevote{round + 1, "blue"}, b, c)
+		lies.Tell(liar, start+120*ms, Precommit{round + 1, "blue"}, b, c)
 	}
-	s.Open(lies, play.As("Validator", 0, 1, 2))
-	return bft.Decided[Precommit](s, []sim.ID{0, 1, 2}, 16*Length, "precommits")
+	if s.Config.Seed%3 == 1 {
+		s.AddFaults(sim.Crash(start+30*ms, c), sim.Restart(start+s.Between(31*ms, 99*ms), c))
+	}
+	s.AddFaults(sim.Heal(start + s.Between(290*ms, 690*ms)))
+	s.Open(lies, play.As("Validator", a, b, c))
+	return bft.Decided[Precommit](s, []sim.ID{a, b, c}, 20*Length, "precommits")
 }

@@ -1,0 +1,3 @@
+- check: memory
+  text: "v.save(env)"
+  before: ""
