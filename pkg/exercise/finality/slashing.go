@@ -3,11 +3,11 @@ package finality
 import (
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/faultline-go/faultline/pkg/consensus"
 	"github.com/faultline-go/faultline/pkg/consensus/casper"
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/exercise/internal/bft"
 	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -18,8 +18,12 @@ var slashableCheck = exercise.Check{
 	Expect: "Two different votes of one validator are slashable if their targets are in the same epoch, or if either surrounds the other.",
 }
 
-// conflicts returns those of the votes that package casper finds slashable together with v.
-func conflicts(votes []Vote, v Vote) (found []Vote) {
+// slashable reports whether package casper finds two votes slashable.
+func slashable(a, b Vote) bool {
+	return a.Validator == b.Validator && casper.Slashable(a.inCasper(), b.inCasper())
+}
+
+func (v Vote) inCasper() casper.Vote {
 	checkpoint := func(c Checkpoint) casper.Checkpoint {
 		var digest consensus.Digest
 		for _, b := range []byte(c.Block) {
@@ -27,12 +31,13 @@ func conflicts(votes []Vote, v Vote) (found []Vote) {
 		}
 		return casper.Checkpoint{Epoch: c.Epoch, Block: digest}
 	}
-	vote := func(v Vote) casper.Vote {
-		return casper.Vote{Validator: v.Validator, Source: checkpoint(v.Source), Target: checkpoint(v.Target)}
-	}
-	converted := vote(v)
+	return casper.Vote{Validator: v.Validator, Source: checkpoint(v.Source), Target: checkpoint(v.Target)}
+}
+
+// conflicts returns those of the votes that are slashable together with v.
+func conflicts(votes []Vote, v Vote) (found []Vote) {
 	for _, other := range votes {
-		if other.Validator == v.Validator && casper.Slashable(vote(other), converted) {
+		if slashable(other, v) {
 			found = append(found, other)
 		}
 	}
@@ -106,7 +111,7 @@ func pairs(r *sim.Rand, seed uint64) (list []Evidence) {
 func judgeSlashable(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 	outcome, simplest := exercise.Outcome{Passed: true}, len(relations)
 	for _, e := range pairs(sim.NewRand(seed), seed) {
-		want := conflicts([]Vote{e.A}, e.B) != nil
+		want := slashable(e.A, e.B)
 		if i := relation(e, want); i < simplest && exercise.Call[bool](s, "Slashable", e) != want {
 			simplest = i
 			outcome = exercise.Outcome{Symptom: relations[i], Message: fmt.Sprintf("Slashable returned %t, although %s. A is %v, and B is %v.", !want, relations[i], e.A.link(), e.B.link())}
@@ -118,15 +123,15 @@ func judgeSlashable(s exercise.Submission, seed uint64, _ bool) exercise.Outcome
 // convicts shows a validator two short lists of votes and a long one, each in a new run.
 // With some seeds, a still longer list follows.
 func convicts(s *play.Stage) *play.Problem {
-	show(s, "one offence", func(ids []sim.ID) []Vote {
+	show(s, func(ids []sim.ID) []Vote {
 		return append(votesOf(ids[:3], red(0), red(1)), Vote{ids[2], red(0), blue(1)})
 	})
-	show(s, "several offences", func(ids []sim.ID) []Vote {
+	show(s, func(ids []sim.ID) []Vote {
 		return slices.Concat(votesOf(ids, red(1), red(2)), votesOf(ids, red(2), red(3)), votesOf(ids[:2], red(1), blue(2)))
 	})
-	show(s, "many votes", func(ids []sim.ID) []Vote { return history(s.Rand, ids, 4+int(s.Config.Seed%4)*4) })
+	show(s, func(ids []sim.ID) []Vote { return history(s.Rand, ids, 4+int(s.Config.Seed/3%4)*4) })
 	if largecase.In(s.Config.Seed, 12) {
-		show(s, "many votes", distantOffence)
+		show(s, distantOffence)
 	}
 	return s.Problem
 }
@@ -170,47 +175,17 @@ func history(r *sim.Rand, ids []sim.ID, epochs int) (votes []Vote) {
 	return votes
 }
 
-func falseEvidence(at time.Duration, symptom string, by sim.ID, e Evidence, flaw string) *play.Problem {
-	return play.Wrong(at, symptom, "V%d output evidence %s. A is {%v}, and B is {%v}.", by, flaw, e.A, e.B)
-}
-
-// show forwards votes to a validator one at a time, some of them twice. It must convict
-// each offender as soon as it can, and nobody else. The last of the ids is its own, since
-// a second machine may have its key. The symptoms begin with name.
-func show(s *play.Stage, name string, votesBy func(ids []sim.ID) []Vote) {
-	if s.Trial != nil && s.Failed() {
+// show forwards votes to a validator one at a time, some of them twice, in a new run. The last
+// of the ids is its own, since a second machine may have its key.
+func show(s *play.Stage, votesBy func(ids []sim.ID) []Vote) {
+	if s.Trial != nil && !bft.Passed(s) {
 		return
 	}
-	d := s.Alone(sim.ID(s.Rand.IntN(Validators)), "Validator")
-	votes, convicted := votesBy(append(slices.Clone(d.Others), d.Me)), map[sim.ID]bool{}
-	for i, vote := range votes {
-		d.Tell(vote, d.Others[s.Rand.IntN(len(d.Others))])
+	d := s.Alone(s.Student, "Validator")
+	for _, vote := range votesBy(append(slices.Clone(d.Others), d.Me)) {
 		if s.Rand.IntN(8) == 0 {
 			d.Tell(vote, d.Others[0])
 		}
-		d.Run(2 * time.Millisecond)
-		for _, said := range d.Said() {
-			e, ok := said.Value.(Evidence)
-			switch {
-			case !ok || said.Kind != sim.EventOutput:
-			case !slices.Contains(votes[:i+1], e.A) || !slices.Contains(votes[:i+1], e.B):
-				d.Report(falseEvidence(said.At, name+": invented", d.Me, e, "with a vote that it has not received").Blame(d.Me, said.Step))
-			case conflicts([]Vote{e.A}, e.B) == nil:
-				d.Report(falseEvidence(said.At, name+": innocent", d.Me, e, "that is not slashable").Blame(d.Me, said.Step))
-			default:
-				convicted[e.A.Validator] = true
-			}
-		}
-		if against := conflicts(votes[:i], vote); against != nil && !convicted[vote.Validator] {
-			p := play.Wrong(d.Now(), name+": unpunished", "V%d output no evidence against V%d, although it has received its votes %v and %v.", d.Me, vote.Validator, against[0].link(), vote.link())
-			first := slices.IndexFunc(d.Events(), func(e sim.Event) bool { return e.Kind == sim.EventDeliver && e.Value == vote })
-			if first >= 0 {
-				p.Blame(d.Me, d.Events()[first].Step)
-			}
-			d.Report(p)
-		}
-		if d.Failed() {
-			return
-		}
+		d.Hears(vote, d.Others[s.Rand.IntN(len(d.Others))])
 	}
 }

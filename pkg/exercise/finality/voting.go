@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/bft"
 	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -15,6 +16,8 @@ import (
 var repertoire = play.Repertoire{
 	Config: sim.Config{Nodes: Validators, Names: []string{"V0", "V1", "V2", "V3"}, Disk: sim.DiskLaw{Torn: 1}, Budget: sim.Budget{Events: 50_000}},
 	Runs:   12,
+	Varied: true,
+	Rules:  rules,
 	Scenarios: []play.Scenario{
 		{Name: "convict", Points: 15, Play: convicts, Expect: "A validator outputs evidence against every validator whose slashable votes it has received, and against no other."},
 		{Name: "vote", Points: 15, Play: castsVotes, Expect: "A validator votes from its latest justified checkpoint to every target in a new epoch, and never casts a slashable vote."},
@@ -40,9 +43,10 @@ type scene struct {
 }
 
 // playScene plays a scene as a new run, unless an earlier one has failed.
-func playScene(s *play.Stage, name string, me int, script func(*scene)) {
-	if s.Trial == nil || !s.Failed() {
-		script(&scene{Dialogue: s.Alone(sim.ID(me), "Validator"), name: name, justified: []Checkpoint{{}}})
+func playScene(s *play.Stage, name string, me sim.ID, script func(*scene)) {
+	if s.Trial == nil || bft.Passed(s) {
+		s.Student = me
+		script(&scene{Dialogue: s.Alone(me, "Validator"), name: name, justified: []Checkpoint{{}}})
 	}
 }
 
@@ -57,29 +61,13 @@ func (c *scene) fail(step uint64, symptom, format string, args ...any) {
 	c.Report(play.Wrong(c.Now(), symptom, "V%d %s", c.Me, fmt.Sprintf(format, args...)).Blame(c.Me, step))
 }
 
-// offends reports a vote that is slashable together with an earlier one. If a restart lies between
-// them, the cause is the step that sent the earlier vote without saving it.
-func (c *scene) offends(step uint64, offence string, earlier, vote Vote) {
-	between, sent := "and then", uint64(0)
-	for _, e := range c.Events() {
-		switch {
-		case e.Node != c.Me:
-		case e.Kind == sim.EventSend && e.Value == earlier && sent == 0:
-			sent = e.Step
-		case e.Kind == sim.EventCrash && sent > 0:
-			between, step = "and after a restart", sent
-		}
-	}
-	c.fail(step, offence, "cast a %s: first %v, %s %v.", offence, earlier.link(), between, vote.link())
-}
-
 // observe lets time pass and judges the votes that the validator sends. due is the only
 // new vote that it may cast. observe returns the validators to which it sent that vote.
 func (c *scene) observe(d time.Duration, due Vote) (told []sim.ID) {
 	c.Run(d)
 	for _, e := range c.Said() {
 		vote, ok := e.Value.(Vote)
-		if !ok || e.Kind != sim.EventSend || slices.Contains(c.delivered, vote) || c.Problem != nil {
+		if !ok || e.Kind != sim.EventSend || vote.Validator != c.Me || c.Problem != nil {
 			continue
 		}
 		if vote == due {
@@ -89,18 +77,10 @@ func (c *scene) observe(d time.Duration, due Vote) (told []sim.ID) {
 			continue
 		}
 		stale := c.behind && slices.Contains(c.justified, vote.Source) && vote == Vote{c.Me, vote.Source, due.Target}
-		switch against := conflicts(c.sent, vote); {
-		case vote.Target.Epoch <= vote.Source.Epoch:
-			c.fail(e.Step, "backwards", "voted %v, although a target must be later than its source.", vote.link())
-		case against != nil && against[0].Target.Epoch == vote.Target.Epoch:
-			c.offends(e.Step, "double vote", against[0], vote)
-		case against != nil:
-			c.offends(e.Step, "surround vote", against[0], vote)
+		switch {
 		case vote == due || stale || slices.Contains(c.interrupted, vote):
 		case due == Vote{}:
 			c.fail(e.Step, "unasked", "voted %v without having been given a target.", vote.link())
-		case vote.Validator != c.Me:
-			c.fail(e.Step, "wrong vote", "sent a vote in the name of V%d.", vote.Validator)
 		case due.Target.Epoch <= due.Source.Epoch || conflicts(c.sent, due) != nil:
 			c.fail(e.Step, "wrong vote", "voted %v, but should have abstained: its latest justified checkpoint is %v, and it may not vote from there to %v.", vote.link(), due.Source, due.Target)
 		default:
@@ -201,7 +181,7 @@ func (c *scene) catchUp(epoch int) {
 const everything = 1000
 
 func castsVotes(s *play.Stage) *play.Problem {
-	small := 1 + s.Rand.IntN(Validators-1) // the others can justify a checkpoint without it
+	me, small := s.Student, sim.ID(1+s.Rand.IntN(Validators-1)) // the others are a supermajority without a small one
 	playScene(s, "first votes", small, func(c *scene) {
 		c.offer(red(1), red(2))
 		c.justify(red(3), red(4))
@@ -209,10 +189,14 @@ func castsVotes(s *play.Stage) *play.Problem {
 	})
 	playScene(s, "own stake", 0, func(c *scene) { c.advance(1, 2, 4, 5) })
 	playScene(s, "old targets", small, func(c *scene) {
+		c.deliver([]Vote{{c.Others[1], red(0), red(1)}})
 		c.justify(red(2))
 		c.offer(red(2), blue(2), red(1), red(3))
+		c.justify(red(3))
+		c.offer(red(4))
+		c.deliver([]Vote{{c.Others[1], red(0), blue(1)}}) // an offence in an epoch that is long settled
 	})
-	playScene(s, "rival", small, func(c *scene) { c.offer(red(1), blue(1), red(1), red(2)) })
+	playScene(s, "rival", me, func(c *scene) { c.offer(red(1), blue(1), red(1), red(2)) })
 	playScene(s, "earlier votes", small, func(c *scene) {
 		c.offer(red(1), red(2), red(6), blue(2), blue(1), red(5))
 		c.justify(red(2))
@@ -225,7 +209,7 @@ func castsVotes(s *play.Stage) *play.Problem {
 		c.deliver(c.delivered)
 		c.advance(1, 2)
 	})
-	playScene(s, "random", s.Rand.IntN(Validators), func(c *scene) { c.improvise(false) })
+	playScene(s, "random", me, func(c *scene) { c.improvise(false) })
 	if largecase.In(s.Config.Seed, 12) {
 		playScene(s, "random", small, func(c *scene) {
 			for epoch := range 40 {
@@ -238,7 +222,7 @@ func castsVotes(s *play.Stage) *play.Problem {
 }
 
 func survivesCrashes(s *play.Stage) *play.Problem {
-	me := int(s.Config.Seed % Validators)
+	me := s.Student
 	playScene(s, "after a vote", me, func(c *scene) {
 		c.offer(red(1))
 		c.reboot()
@@ -285,7 +269,7 @@ func survivesCrashes(s *play.Stage) *play.Problem {
 			c.offer(blue(1), blue(largecase.Size/2), blue(largecase.Size), red(largecase.Size+1))
 		})
 	}
-	if s.Config.Seed%12 == 1 && !s.Failed() {
+	if s.Config.Seed%12 == 1 && bft.Passed(s) {
 		together(s)
 	}
 	return s.Problem
@@ -295,13 +279,14 @@ func survivesCrashes(s *play.Stage) *play.Problem {
 // online. Then validators restart just before they are due to vote, with no time to catch up.
 func together(s *play.Stage) {
 	const tenth = Length / 10
-	s.AddFaults(sim.Crash(22*tenth, 2), sim.Crash(22*tenth, 3), sim.Restart(48*tenth, 2), sim.Restart(48*tenth, 3), sim.Crash(58*tenth, 0), sim.Restart(59*tenth, 0))
+	s.Config.Link.Latency = sim.Uniform(0, tenth)
+	for _, id := range []sim.ID{2, 3} {
+		s.AddFaults(sim.Crash(s.Between(22*tenth, 29*tenth), id), sim.Restart(s.Between(47*tenth, 49*tenth), id))
+	}
+	s.AddFaults(sim.Crash(58*tenth, 0), sim.Restart(59*tenth, 0))
 	s.Open(nil, play.As("Validator", 0, 1, 2, 3))
 	for _, epoch := range []int{4, 8} {
 		s.Run(time.Duration(epoch)*Length + 7*tenth - s.Now())
-		for out, e := range play.Outputs[Evidence](s) {
-			s.Report(falseEvidence(out.At, "together", out.Node, e, "against one of your own validators").Blame(e.A.Validator, out.Step))
-		}
 		finalised := 0
 		for out, status := range play.Outputs[Status](s) {
 			if out.Node == 0 {
