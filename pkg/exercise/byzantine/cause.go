@@ -77,6 +77,9 @@ func (b *battle) explain(p *play.Problem, events []sim.Event, loyal []sim.ID) *p
 		if !valid && slices.ContainsFunc(events[i:], answers) {
 			return blame(e, "passed on %s", describeTrick(e))
 		}
+		if relay && slices.ContainsFunc(events[i:], func(x sim.Event) bool { return answers(x) && unsigned(x) }) {
+			return blame(e, "passed on %s without his own signature", describe(e.Value))
+		}
 		for _, to := range loyal {
 			if relay && to != e.Node && !passedOn(e, to, events[i:]) {
 				return blame(e, "received %s, but sent L%d no %s by the end of that round", describe(e.Value), to,
@@ -85,6 +88,12 @@ func (b *battle) explain(p *play.Problem, events []sim.Event, loyal []sim.ID) *p
 		}
 	}
 	return p
+}
+
+// unsigned reports whether a general sends a letter that he has not signed.
+func unsigned(sent sim.Event) bool {
+	l, ok := sent.Value.(Letter)
+	return ok && !l.SignedBy(sent.Node)
 }
 
 // passedOn reports whether the receiver of a message has told another general of it by the end

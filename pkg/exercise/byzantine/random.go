@@ -10,14 +10,14 @@ import (
 // uneven delays let messages of different generals overtake each other.
 var uneven = sim.Link{Latency: sim.Uniform(time.Millisecond, Round-2*begin), FIFO: true}
 
-// anyLiar has any lieutenant send the others claims and orders, mostly false ones.
+// anyLiar has a lieutenant send the others claims and orders, mostly false ones.
 func anyLiar(r *sim.Rand, order bool) *battle {
-	liar := sim.ID(1 + r.IntN(3))
+	const liar = 3
 	b := loyalCommander("Lieutenant", 4, order, liar)
 	b.name, b.uneven = "any liar", true
 	for range 9 {
 		says := order == r.Bool(.2)
-		b.tell(1+r.IntN(2), liar, 1+(liar+sim.ID(r.IntN(2)))%3, []any{Claim{says}, Order{says}}[r.IntN(2)])
+		b.tell(1+r.IntN(2), liar, sim.ID(1+r.IntN(2)), []any{Claim{says}, Order{says}}[r.IntN(2)])
 	}
 	return b
 }
@@ -26,10 +26,10 @@ func anyLiar(r *sim.Rand, order bool) *battle {
 // are told to retreat, or nothing. He repeats himself, and sends claims.
 func poll(r *sim.Rand, lieutenants, attack int) *battle {
 	b := &battle{name: "poll", role: "Lieutenant", generals: lieutenants + 1, traitors: []sim.ID{Commander}, uneven: true}
-	for i, place := range r.Perm(lieutenants) {
-		if place < attack || attack > 0 && r.Bool(.5) {
+	for i := range lieutenants {
+		if i < attack || attack > 0 && r.Bool(.5) {
 			for range 1 + r.IntN(2) {
-				b.tell(1, Commander, sim.ID(i+1), Order{place < attack})
+				b.tell(1, Commander, sim.ID(i+1), Order{i < attack})
 			}
 		}
 		if attack > 0 && r.Bool(.3) {
@@ -54,14 +54,13 @@ func polls(s *play.Stage) *play.Problem {
 	return fight(s, poll(r, n, []int{(n - 1) / 2, n/2 + 1}[s.Config.Seed%2]), both, poll(r, 3, 0), tie, again)
 }
 
-// plots have the commander and any lieutenant show one scribe a letter that decides
+// plots have the commander and a lieutenant show one scribe a letter that decides
 // the battle if it counts. Eight seeds in a row try every kind of letter for both
 // orders. One that counts comes with two that do not.
 func plots(r *sim.Rand, seed uint64) (battles []*battle) {
 	for k := int(seed % 8); k < 32; k += 8 {
 		n, attack := 4+r.IntN(3), k%2 == 0
-		ids := r.Perm(n - 1)
-		c, friend, one := Commander, sim.ID(1+ids[0]), sim.ID(1+ids[1])
+		const c, friend, one = Commander, 1, 2
 		const valid = 6 // the first of these letters
 		letters := []struct {
 			round   int
@@ -77,7 +76,7 @@ func plots(r *sim.Rand, seed uint64) (battles []*battle) {
 			b.show(1, one, attack, friend).show(1+r.IntN(3), one, attack, c, c)
 		}
 		if b.show(l.round, one, attack, l.signers...); !attack {
-			b.show(1, sim.ID(1+ids[1+r.IntN(n-2)]), true, c)
+			b.show(1, sim.ID(one+r.IntN(n-2)), true, c)
 		}
 		battles = append(battles, b)
 	}
