@@ -31,17 +31,14 @@ type Sandbox struct {
 // Judge runs the checks on each submission.
 func (s Sandbox) Judge(ctx context.Context, exercises []*exercise.Exercise, submissions []collect.Submission) ([]verdict.Verdict, error) {
 	exercises = neededFor(submissions, exercises)
-	if !verdict.Ready(ctx, s.Root, exercises) {
-		s.Compiling()
-	}
 	judged := 0
 	show := func(done, total int) {
 		judged = done
 		s.Progress(done, total)
 	}
-	show(0, len(submissions))
-	grader, err := verdict.Open(ctx, s.Root, exercises)
+	grader, err := verdict.OpenWithNotice(ctx, s.Root, exercises, s.Compiling)
 	if err == nil {
+		show(0, len(submissions))
 		grader.Seed, grader.Secret, grader.Done, grader.Remember = s.Seed, s.Secret, show, len(submissions) > 1 || s.Store != ""
 		grader.Draw, grader.Debug, grader.Store = s.Draw, s.Debug, s.Store
 		var reports []verdict.Verdict

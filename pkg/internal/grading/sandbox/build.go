@@ -26,7 +26,6 @@ const (
 	toolTime    = 5 * time.Second // of a processor, for the compiler, and for the linker
 	buildMemory = 3 << 30         // bytes of one tool
 	buildFile   = 64 << 10        // KiB of any file it writes
-	warmTime    = 10 * time.Minute
 )
 
 // Workshop is where submissions are built: a folder inside our module, so that
@@ -35,10 +34,16 @@ type Workshop struct {
 	root  string // of the module
 	dir   string // .faultline/grade
 	goCmd string // absolute
+	tools string // the folder of its compiler and linker
 	mods  string // the module cache
 
-	version string // of goCmd, such as go1.26.3
-	release string // of goCmd, such as go1.26
+	version string // of goCmd, such as go1.27.3
+	release string // of goCmd, such as go1.27
+
+	warmed string // the list of the packages that Warm has built; see listPackages
+
+	// Compiling is called before Warm builds anything, unless it is nil.
+	Compiling func()
 }
 
 // Open finds what builds need. The root is the folder of our go.mod.
@@ -61,16 +66,13 @@ func Open(ctx context.Context, root string) (*Workshop, error) {
 		return nil, err
 	}
 	w.release = goRelease.FindString(w.version)
-	w.mods = os.Getenv("GOMODCACHE")
-	if w.mods == "" {
-		c := exec.CommandContext(ctx, w.goCmd, "env", "GOMODCACHE")
-		c.Dir = root
-		out, err := c.Output()
-		if err != nil {
-			return nil, fmt.Errorf("%s env does not work: %w", w.goCmd, err)
-		}
-		w.mods = strings.TrimSpace(string(out))
+	c := exec.CommandContext(ctx, w.goCmd, "env", "GOTOOLDIR", "GOMODCACHE")
+	c.Dir, c.Env = "/", append(os.Environ(), "GOTOOLCHAIN=local", "GOROOT=")
+	out, err := c.Output()
+	if err != nil {
+		return nil, fmt.Errorf("%s env does not work: %w", w.goCmd, err)
 	}
+	w.tools, w.mods, _ = strings.Cut(strings.TrimSpace(string(out)), "\n")
 	return w, nil
 }
 
@@ -100,56 +102,50 @@ func (w *Workshop) Build(ctx context.Context, s Source) ([]byte, error) {
 	return w.build(ctx, s, types, s.Code) // only the code without probes may be refused
 }
 
+// build calls the compiler and the linker itself. The go command would take as long as both to
+// find out that nothing else has changed.
 func (w *Workshop) build(ctx context.Context, s Source, types []string, code []byte) ([]byte, error) {
 	dir, err := scratch.Dir(w.dir, "build")
 	if err != nil {
 		return nil, fmt.Errorf("grading needs to write below %s: %w", w.dir, err)
 	}
 	defer os.RemoveAll(dir)
-	overlay, err := w.overlayFor(dir, s)
-	err = firstError(err,
+	packages, err := w.packagesFor(ctx, dir, s)
+	if err != nil {
+		return nil, err
+	}
+	err = firstError(
+		os.WriteFile(filepath.Join(dir, "importcfg"), []byte(packages), 0o644),
 		os.WriteFile(filepath.Join(dir, "submission.go"), withGuestLesson(code), 0o644),
 		os.WriteFile(filepath.Join(dir, "shim.go"), s.shim(types), 0o644),
 	)
 	if err != nil {
 		return nil, fmt.Errorf("the submission could not be laid out for its build: %w", err)
 	}
-	out := filepath.Join(dir, "out.wasm")
-	said, err := w.run(ctx, buildTime, toolTime, dir, filepath.Join(dir, "cache"),
-		overlay, "-ldflags=-w", "-buildmode=c-shared", "-o", out, "submission.go", "shim.go")
+	said, err := w.run(ctx, toolTime, dir, "compile", "-o", "main.a", "-p", "main", "-pack", "-importcfg", "importcfg",
+		"-trimpath", dir+"=>.", "-lang", w.release, "-complete", "-nolocalimports", "-dwarf=false", "./submission.go", "./shim.go")
+	if err == nil {
+		said, err = w.run(ctx, toolTime, dir, "link", "-o", "out.wasm", "-importcfg", "importcfg", "-buildmode=c-shared", "-w", "main.a")
+	}
 	if err != nil {
 		return nil, buildFailure(ctx, s, said, err)
 	}
-	return os.ReadFile(out)
+	return os.ReadFile(filepath.Join(dir, "out.wasm"))
 }
 
-// run calls go build with nothing of our environment; new results go
-// into the folder of that name. Each tool that it starts has so much time of a
-// processor.
-func (w *Workshop) run(ctx context.Context, limit, tool time.Duration, dir, results string, args ...string) (said string, err error) {
-	temp, err := scratch.Dir(w.dir, "tmp")
-	if err != nil {
-		return "", err
-	}
-	defer os.RemoveAll(temp)
-	ctx, cancel := context.WithTimeoutCause(ctx, limit, errBuildTime)
+// guestEnv is the environment in which Go's tools build a guest. It has nothing of ours.
+func (w *Workshop) guestEnv(temp string) []string {
+	return []string{"GOOS=wasip1", "GOARCH=wasm", "GOEXPERIMENT=" + guestExperiments[w.release], "TMPDIR=" + temp, "PATH=/nowhere"}
+}
+
+// run runs the compiler or the linker in dir, with so much time of a processor.
+func (w *Workshop) run(ctx context.Context, tool time.Duration, dir, name string, args ...string) (said string, err error) {
+	ctx, cancel := context.WithTimeoutCause(ctx, buildTime, errBuildTime)
 	defer cancel()
-	self, err := os.Executable()
-	if err == nil {
-		self, err = quoteProgram(self, dir, temp)
-	}
-	if err != nil {
-		return "", fmt.Errorf("a build needs a process of its own: %w", err)
-	}
 	limits := watchdog.Limits{Memory: buildMemory, Time: tool}
 	script := limits.Ulimit() + fmt.Sprintf(`ulimit -f %d 2>/dev/null; ulimit -c 0; exec "$0" "$@"`, 2*buildFile)
-	c := exec.CommandContext(ctx, "/bin/sh", append([]string{"-c", script, w.goCmd, "build", "-mod=readonly", "-trimpath", "-buildvcs=false"}, args...)...)
-	c.Dir = dir
-	c.Env = []string{
-		"GOOS=wasip1", "GOARCH=wasm", "CGO_ENABLED=0", "GOFLAGS=", "GOENV=off", "GOPROXY=off", "GOSUMDB=off", "GOVCS=*:off",
-		"GOTOOLCHAIN=local", "GOWORK=off", "GOCACHE=" + filepath.Join(temp, "cache"), "GOCACHEPROG=" + fmt.Sprintf("%s %s cache", self, HelperVerb), helperMark + "=1", warmMark + "=" + w.warm(), newMark + "=" + results, "GOMODCACHE=" + w.mods, "GOTMPDIR=" + temp, "TMPDIR=" + temp,
-		"HOME=" + temp, "PATH=/nowhere", "GOEXPERIMENT=" + guestExperiments[w.release],
-	}
+	c := exec.CommandContext(ctx, "/bin/sh", append([]string{"-c", script, filepath.Join(w.tools, name)}, args...)...)
+	c.Dir, c.Env = dir, w.guestEnv(dir)
 	output := &capped{}
 	c.Stdout, c.Stderr = output, output
 	c.SysProcAttr = ownGroup()
@@ -169,24 +165,17 @@ func (w *Workshop) run(ctx context.Context, limit, tool time.Duration, dir, resu
 		err = errBuildTime
 	case exceeded != nil:
 		err = exceeded
-	case c.ProcessState != nil && c.ProcessState.UserTime()+c.ProcessState.SystemTime() >= tool*3/4 && strings.Contains(string(output.kept), "signal: killed"):
+	case killedBy(err, syscall.SIGKILL) && c.ProcessState.UserTime()+c.ProcessState.SystemTime() >= tool*3/4:
 		// The system counts the limit in ticks, so it may end a tool that has used less.
 		err = errBuildTime
 	}
 	return string(output.kept), err
 }
 
-// quoteProgram returns a program's path as one word for a go command that runs in dir. Go
-// knows no escapes there, so a path with double quotes is replaced by a link in scratch.
-func quoteProgram(path, dir, temp string) (string, error) {
-	if !strings.Contains(path, `"`) {
-		return `"` + path + `"`, nil
-	}
-	link := filepath.Join(temp, "program")
-	if err := os.Symlink(path, link); err != nil {
-		return "", err
-	}
-	return filepath.Rel(dir, link)
+// killedBy reports whether err is that of a process that the signal has ended.
+func killedBy(err error, signal syscall.Signal) bool {
+	exit, ok := errors.AsType[*exec.ExitError](err)
+	return ok && exit.Sys().(syscall.WaitStatus).Signal() == signal
 }
 
 var errBuildTime = errors.New("the build took too long")
@@ -200,7 +189,7 @@ func (c *capped) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// buildFailure turns what the go command said into a sentence.
+// buildFailure turns what the compiler or the linker said into a sentence.
 func buildFailure(ctx context.Context, s Source, said string, err error) error {
 	exit := (*exec.ExitError)(nil)
 	switch {
@@ -208,8 +197,8 @@ func buildFailure(ctx context.Context, s Source, said string, err error) error {
 		return refuse("The code takes too long to compile: is there a huge table?")
 	case ctx.Err() != nil || !errors.As(err, &exit) && err != watchdog.ErrMemory:
 		return err
-	case err == watchdog.ErrMemory, program.OutOfMemory(said), strings.Contains(said, "file too large"), strings.Contains(said, "File size limit"),
-		strings.Contains(said, "cannot allocate memory"), strings.Contains(said, "signal: killed"):
+	case err == watchdog.ErrMemory, program.OutOfMemory(said), strings.Contains(said, "file too large"), strings.Contains(said, "cannot allocate memory"),
+		killedBy(err, syscall.SIGXFSZ), killedBy(err, syscall.SIGKILL):
 		return refuse("The code needs too much memory to compile, or compiles to too large a program: is there a huge array or constant?")
 	}
 	if refused := compileError(said, s); refused != nil {

@@ -30,8 +30,7 @@ func TestTheWatchEndsAChildWithTooMuchMemory(t *testing.T) {
 }
 
 func TestTheWatchdogEndsASlowCompiler(t *testing.T) {
-	w := &Workshop{dir: t.TempDir()}
-	w.goCmd = filepath.Join(w.dir, "go")
+	w := &Workshop{dir: t.TempDir(), tools: t.TempDir()}
 	// The compiler works until it has used a tenth of a second, and then waits.
 	const fake = `#!/bin/sh
 (
@@ -42,10 +41,10 @@ func TestTheWatchdogEndsASlowCompiler(t *testing.T) {
 )
 exit 1
 `
-	if err := os.WriteFile(w.goCmd, []byte(fake), 0o755); err != nil {
+	if err := os.WriteFile(filepath.Join(w.tools, "compile"), []byte(fake), 0o755); err != nil {
 		t.Fatal(err)
 	}
-	said, err := w.run(t.Context(), time.Hour, 80*time.Millisecond, w.dir, w.dir)
+	said, err := w.run(t.Context(), 80*time.Millisecond, w.dir, "compile")
 	if err != errBuildTime {
 		t.Errorf("the build said %q, and ended with %v", said, err)
 	}

@@ -11,11 +11,11 @@ import (
 func TestGoFindsTheHelperInAnyFolder(t *testing.T) {
 	for _, name := range []string{`Zoë's course \ 1`, `Zoë's "course"`} {
 		dir := filepath.Join(t.TempDir(), name)
-		scratch, helper := filepath.Join(dir, "scratch"), filepath.Join(dir, "helper")
-		if err := firstError(os.MkdirAll(scratch, 0o755), os.WriteFile(helper, []byte("#!/bin/sh\n: > started\n"), 0o755)); err != nil {
+		helper := filepath.Join(dir, "helper")
+		if err := firstError(os.MkdirAll(dir, 0o755), os.WriteFile(helper, []byte("#!/bin/sh\n: > started\n"), 0o755)); err != nil {
 			t.Fatal(err)
 		}
-		word, err := quoteProgram(helper, dir, scratch)
+		word, err := quoteProgram(helper, dir)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"time"
 
@@ -15,20 +14,24 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/source/codehash"
 	"github.com/faultline-go/faultline/pkg/internal/system/scratch"
-	"github.com/faultline-go/faultline/pkg/internal/viewer/lines/instrument"
 )
 
 // Warm builds everything that a submission to an exercise may import, so that
 // later builds only compile the submission itself. The argument is the
-// exercises' packages. It does nothing where all is built already.
+// exercises' packages. It builds nothing twice. Call it before Build, and not beside it.
 func (w *Workshop) Warm(ctx context.Context, packages ...string) error {
 	lock := flock.New(filepath.Join(w.dir, "warm.lock"))
 	if _, err := lock.TryLockContext(ctx, 50*time.Millisecond); err != nil {
 		return fmt.Errorf("grading needs to write below %s: %w", w.dir, err)
 	}
 	defer lock.Unlock()
-	if w.IsWarm(packages...) {
+	sources := w.Sources(packages...)
+	if list, ok := w.stored(packages, sources); ok {
+		w.warmed = list
 		return nil
+	}
+	if w.Compiling != nil {
+		w.Compiling()
 	}
 	dir, err := scratch.Dir(w.dir, "build")
 	if err != nil {
@@ -39,21 +42,32 @@ func (w *Workshop) Warm(ctx context.Context, packages ...string) error {
 	if err != nil {
 		return fmt.Errorf("the packages that submissions use cannot be prepared: %w", err)
 	}
-	args := slices.Concat([]string{overlay, guestPackage, guestLesson, simPackage, instrument.Package}, Imports, packages)
-	said, err := w.run(ctx, warmTime, warmTime, w.root, w.warm(), args...)
-	if err != nil {
-		return fmt.Errorf("the packages that submissions use do not build: %s (%w)", tidy(said), err)
+	if w.warmed, err = w.listPackages(ctx, dir, w.warm(), overlay, packages); err != nil {
+		return err
 	}
-	return os.WriteFile(w.stamp(packages), []byte(w.Sources(packages...)), 0o644)
+	return WriteWhole(w.stamp(packages), []byte(sources+"\n"+w.warmed))
 }
 
-// IsWarm says whether Warm has nothing to do.
+// IsWarm says whether Warm has nothing to build.
 func (w *Workshop) IsWarm(packages ...string) bool {
-	then, err := os.ReadFile(w.stamp(packages))
-	return err == nil && string(then) == w.Sources(packages...)
+	_, ok := w.stored(packages, w.Sources(packages...))
+	return ok
 }
 
-// stamp is a file for each list of packages.
+// stored returns the list of packages that Warm has stored, and whether it is for these sources
+// and all its files are there.
+func (w *Workshop) stored(packages []string, sources string) (list string, ok bool) {
+	data, _ := os.ReadFile(w.stamp(packages)) // a missing file fits no sources
+	list, ok = strings.CutPrefix(string(data), sources+"\n")
+	for line := range strings.Lines(list) {
+		if _, err := os.Stat(filepath.Join(w.warm(), filepath.Base(strings.TrimSpace(line)))); err != nil {
+			return "", false
+		}
+	}
+	return list, ok
+}
+
+// stamp is the file of a list of packages. It has their Sources, and then where each is compiled.
 func (w *Workshop) stamp(packages []string) string {
 	sum := sha256.Sum256([]byte(strings.Join(packages, " ")))
 	return filepath.Join(w.warm(), "stamp-"+hex.EncodeToString(sum[:8]))

@@ -57,6 +57,11 @@ type Grader struct {
 // Open makes a grader of a clone, given the folder of its go.mod, and makes
 // sure that what submissions import is built. A grader of quizzes alone needs no compiler.
 func Open(ctx context.Context, root string, exercises []*exercise.Exercise) (*Grader, error) {
+	return OpenWithNotice(ctx, root, exercises, nil)
+}
+
+// OpenWithNotice is Open, and calls compiling before it builds anything.
+func OpenWithNotice(ctx context.Context, root string, exercises []*exercise.Exercise, compiling func()) (*Grader, error) {
 	if onlyQuizzes(exercises) {
 		return &Grader{Exercises: exercises, version: bundle.Running(root).String()}, nil
 	}
@@ -64,6 +69,7 @@ func Open(ctx context.Context, root string, exercises []*exercise.Exercise) (*Gr
 	if err != nil {
 		return nil, err
 	}
+	w.Compiling = compiling
 	if err := w.Warm(ctx, packages(exercises)...); err != nil {
 		return nil, err
 	}

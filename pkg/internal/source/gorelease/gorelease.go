@@ -5,7 +5,8 @@
 //   - pkg/lab/toolchain reads export data with go/importer, and calls the compiler and linker.
 //   - pkg/internal/site splits archives, edits the compiler's sources, and ships an importer to the browser.
 //   - pkg/internal/site/prebuilt bundles wasm_exec.js, and calls the linker.
-//   - pkg/internal/grading/sandbox lists the runtime's cold functions, rewrites modules, and serves the build cache.
+//   - pkg/internal/grading/sandbox lists the runtime's cold functions, rewrites modules, serves the build cache,
+//     and calls the compiler and linker.
 //   - pkg/internal/grading/oral and pkg/internal/grading/validate read export data with x/tools.
 //
 // They run only with a tested release. A program that reads export data must also have been
