@@ -15,12 +15,13 @@ import (
 // guest then fails to return, that check and the rest are judged with the whole
 // program. The list decides how long a grading takes, not what a guest computes.
 
-// coldLists has a sorted list for each release of Go. TestColdFunctions writes them.
+// coldLists has the lists for each release of Go.
 //
 //go:embed cold
 var coldLists embed.FS
 
 // coldFile is the path of the list for the release of Go that built the module.
+// TestColdFunctions writes it.
 func coldFile(wasm []byte) string { return "cold/" + builtBy(wasm) + ".txt" }
 
 // coldNames returns the cold functions of a module. A release without a list has none:
@@ -31,14 +32,40 @@ func coldNames(wasm []byte) []string {
 	return strings.Fields(string(list))
 }
 
+// unusedFile is the path of the lists of further functions that single exercises do not need,
+// such as the garbage collector. TestSolutionsNeedNoColdFunction writes it. Each paragraph has a
+// line with the numbers of some exercises, and then a function on each line.
+func unusedFile(wasm []byte) string { return "cold/" + builtBy(wasm) + "-exercises.txt" }
+
+// unusedIn returns the further functions that an exercise does not need.
+func unusedIn(wasm []byte, exercise string) (names []string) {
+	lists, _ := coldLists.ReadFile(unusedFile(wasm))
+	for paragraph := range strings.SplitSeq(string(lists), "\n\n") {
+		exercises, functions, _ := strings.Cut(paragraph, "\n")
+		if slices.Contains(strings.Fields(exercises), numberOf(exercise)) {
+			names = append(names, strings.Fields(functions)...)
+		}
+	}
+	return names
+}
+
+func numberOf(exercise string) string {
+	number, _, _ := strings.Cut(exercise, "-")
+	return number
+}
+
 var errCold = errors.New("the whole program is needed")
 
-// withoutCold replaces the bodies of cold functions by traps. It leaves an unusual
-// module as it is.
-func withoutCold(wasm []byte) []byte { return withTraps(wasm, coldNames(wasm)) }
+// withoutCold replaces the bodies of cold functions by traps, and also those that the exercise
+// does not need. Its name may be empty.
+func withoutCold(wasm []byte, exercise string) []byte {
+	return withTraps(wasm, append(coldNames(wasm), unusedIn(wasm, exercise)...))
+}
 
-// withTraps replaces the bodies of the functions in the sorted list cold.
+// withTraps replaces the bodies of the functions in the list cold. It leaves an unusual
+// module as it is.
 func withTraps(wasm []byte, cold []string) []byte {
+	cold = slices.Sorted(slices.Values(cold))
 	names := functionNames(wasm)
 	lean, err := RewriteModule(wasm, func(id byte, body []byte) ([]byte, error) {
 		if id != codeSection {

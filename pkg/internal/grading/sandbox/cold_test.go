@@ -114,13 +114,24 @@ func TestColdFunctions(t *testing.T) {
 	runOrdinary(t.Context(), t, lean, 300*time.Millisecond)
 }
 
-func neverCalled(t *testing.T, wasm []byte) []string {
-	called := map[string]bool{}
+// noteCalls returns a context in which a loaded program adds the functions that it calls to the set.
+// Those that are in it already run at full speed.
+func noteCalls(ctx context.Context, called map[string]bool) context.Context {
 	note := experimental.FunctionListenerFunc(func(_ context.Context, _ api.Module, f api.FunctionDefinition, _ []uint64, _ experimental.StackIterator) {
 		called[f.Name()] = true
 	})
-	all := experimental.FunctionListenerFactoryFunc(func(api.FunctionDefinition) experimental.FunctionListener { return note })
-	runOrdinary(experimental.WithFunctionListenerFactory(t.Context(), all), t, wasm, 2*time.Second)
+	unknown := func(f api.FunctionDefinition) experimental.FunctionListener {
+		if called[f.Name()] {
+			return nil
+		}
+		return note
+	}
+	return experimental.WithFunctionListenerFactory(ctx, experimental.FunctionListenerFactoryFunc(unknown))
+}
+
+func neverCalled(t *testing.T, wasm []byte) []string {
+	called := map[string]bool{}
+	runOrdinary(noteCalls(t.Context(), called), t, wasm, 2*time.Second)
 	names := slices.DeleteFunc(functionNames(wasm), func(name string) bool {
 		return called[name] || !machinery.MatchString(name) || statements.MatchString(name) || collector.MatchString(name)
 	})
@@ -180,7 +191,7 @@ func TestSignaturesNeedNoColdFunction(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	runOrdinary(t.Context(), t, withoutCold(wasm), 300*time.Millisecond)
+	runOrdinary(t.Context(), t, withoutCold(wasm, ""), 300*time.Millisecond)
 }
 
 // TestColdFunctionIsCalled: a right submission that needs one earns everything.

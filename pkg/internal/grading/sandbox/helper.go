@@ -50,6 +50,18 @@ func (o order) first(check string) uint64 {
 	return exercise.Hidden + binary.BigEndian.Uint64(secret.Derive(o.Key, "seed "+check))%exercise.Hidden
 }
 
+// lean returns the submission's module without the functions that the order leaves out. The debugger's
+// recording describes fields of any type, so it needs more than an exercise's checks do.
+func (o order) lean(wasm []byte) []byte {
+	switch {
+	case !o.Lean:
+		return wasm
+	case o.Debug:
+		return withoutCold(wasm, "")
+	}
+	return withoutCold(wasm, o.Exercise)
+}
+
 // Helper does what the arguments after HelperVerb say and returns the exit
 // code. The exercises are those that can be judged.
 func Helper(args []string, exercises []*exercise.Exercise) int {
@@ -100,14 +112,14 @@ func helpJudge(exercises []*exercise.Exercise) error {
 	if err != nil {
 		return err
 	}
-	p, err := loadFile(ctx, o.WASM, o.Compiled, o.Lean)
+	p, err := loadFile(ctx, o.WASM, o.Compiled, o.lean)
 	if err != nil {
 		return err
 	}
 	p.box = box
 	s := exercise.Submission{Nodes: p.Nodes(e.Roles), Codes: p.Codes(e.Functions)}
 	if o.Solution != "" {
-		solution, err := loadFile(ctx, o.Solution, o.CompiledSolution, false)
+		solution, err := loadFile(ctx, o.Solution, o.CompiledSolution, nil)
 		if err != nil {
 			return fmt.Errorf("the solution: %v", err) // which is no fault of the submission's
 		}
@@ -119,13 +131,13 @@ func helpJudge(exercises []*exercise.Exercise) error {
 	return p.debug(ctx, e, s.Solution, o, answers)
 }
 
-func loadFile(ctx context.Context, path, compiled string, lean bool) (*Program, error) {
+func loadFile(ctx context.Context, path, compiled string, change func([]byte) []byte) (*Program, error) {
 	wasm, err := os.ReadFile(path)
 	if err != nil {
 		return nil, err
 	}
-	if lean {
-		wasm = withoutCold(wasm)
+	if change != nil {
+		wasm = change(wasm)
 	}
 	return Load(ctx, wasm, compiled)
 }

@@ -49,7 +49,7 @@ func TestAGuestGetsOnlyTheLessonsHelpers(t *testing.T) {
 			t.Errorf("the program contains %s", text)
 		}
 	}
-	runOrdinary(t.Context(), t, withoutCold(wasm), time.Second)
+	runOrdinary(t.Context(), t, withoutCold(wasm, ""), time.Second)
 }
 
 func TestTheRestOfPackageLessonIsRefused(t *testing.T) {
