@@ -22,7 +22,7 @@ type slip struct {
 var slips = []slip{
 	{"an unused variable in the last step", "04b-lamport-clock", "a, b := pair.A, pair.B", "a, b, unused := pair.A, pair.B, 1", "order", "`Before`, from code cell 9 from the top, does not compile, so it was replaced by its stub"},
 	{"no Sync", "04b-lamport-clock", "env.Disk().Sync()", "", "restart", ""},
-	{"a Want for an unknown block is answered", "13a-longest-chain", "b, known := miner.blocks[v.ID]; known", "b := miner.blocks[v.ID]; true", "loss", "has never had such a block"},
+	{"a Want for an unknown block is answered", "13a-longest-chain", "b, known := miner.blocks[v.ID]; known", "b := miner.blocks[v.ID]; true", "loss partition payments", "has never had such a block"},
 	{"at most 8 payments in a block", "13a-longest-chain", "return payments", "return payments[:min(8, len(payments))]", "payments", ""},
 	// Only forks has very deep reorganisations, but the random branches of loss also reach a depth of 20.
 	{"no reorganisation deeper than 20", "13a-longest-chain", "if miner.height(b.ID) > miner.height(miner.end) {",
