@@ -1,17 +1,15 @@
 package lightclient
 
 import (
+	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// explain gives the debugger the fork tree after the client has failed to output want.
-func (s *session) explain(want any) {
+// explain gives the debugger the fork tree, with the tip that the client should have.
+func explain(s *play.Stage, expected Hash) {
 	cluster.Explain(s.Nodes, func() cluster.Cause {
-		expected, actual := s.best.tip(), Genesis
-		if tip, ok := want.(Tip); ok {
-			expected = tip.Block
-		}
+		actual := Genesis
 		blocks := []cluster.Block{{ID: string(Genesis)}}
 		for _, e := range s.Events() {
 			switch m := e.Value.(type) {
@@ -26,6 +24,6 @@ func (s *session) explain(want any) {
 			}
 		}
 		tips := []cluster.Tip{{ID: string(expected), Mark: cluster.Expected}, {ID: string(actual), Mark: cluster.Actual}}
-		return cluster.Cause{Process: s.Me, Blocks: blocks, Tips: tips}
+		return cluster.Cause{Process: s.Student, Blocks: blocks, Tips: tips}
 	})
 }

@@ -10,8 +10,8 @@ import (
 )
 
 var repertoire = play.Repertoire{
-	Config: sim.Config{Nodes: 4, Names: []string{"client", "peer 1", "peer 2", "peer 3"}, Budget: sim.Budget{Events: 20_000}},
-	Runs:   12,
+	Config: sim.Config{Nodes: 4, Budget: sim.Budget{Events: 20_000}},
+	Runs:   12, Rules: rules, Varied: true,
 	Scenarios: []play.Scenario{
 		{Name: "follow", Points: 10, Play: scripted(follow), Expect: "Among valid chains of equally difficult blocks, the client follows the longest, and keeps its own in a tie."},
 		{Name: "work", Points: 20, Play: scripted(work), Expect: "The client follows the chain with the most work, whatever its length."},
@@ -23,17 +23,17 @@ var repertoire = play.Repertoire{
 }
 
 func follow(s *session) {
-	s.ignores(nil, "empty", "a chain without headers")
+	s.offers(nil)
 	s.adopts(s.grow(nil, s.between(1, 2)), "first", "its first chain")
 	for range 3 {
 		s.adopts(s.grow(s.best, s.between(1, 3)), "extension", "an extension of its chain")
-		s.ignores(s.best, "tie", "its own chain again")
-		s.ignores(s.best[:s.Rand.IntN(len(s.best))], "shorter", "a prefix of its own chain")
+		s.offers(s.best)
+		s.offers(s.best[:s.Rand.IntN(len(s.best))])
 		fork := s.Rand.IntN(len(s.best))
 		rival := s.grow(s.best[:fork], len(s.best)-fork)
-		s.ignores(rival[:len(rival)-1], "shorter", "a shorter branch")
+		s.offers(rival[:len(rival)-1])
 		for range len(s.Others) + 1 {
-			s.ignores(rival, "tie", "another branch with exactly as much work as its own")
+			s.offers(rival)
 		}
 		s.adopts(s.grow(rival, 1), "reorganisation", "another branch with one block more than its own")
 	}
@@ -68,20 +68,15 @@ func work(s *session) {
 	units := s.between(8, 12) // the work of the best chain after the trunk, in easiest blocks
 	s.adopts(s.spend(nil, units, 3, false), "first", "its first chain")
 	for round := range 4 {
-		describe := func(b branch, rivalUnits int) string {
-			return fmt.Sprintf("a branch of length %d and work %d, when its own had length %d and work %d since the fork",
-				len(b)-len(trunk), rivalUnits<<MinDifficulty, len(s.best)-len(trunk), units<<MinDifficulty)
+		for _, hardest := range []int{0, 3} {
+			s.offers(s.spend(trunk, units-1, hardest, false))
+			s.offers(s.spend(trunk, units, hardest, false))
 		}
-		for _, c := range []struct {
-			units, hardest int
-			lucky          bool
-			symptom        string
-		}{{units - 1, 0, false, "longer"}, {units - 1, 3, false, "harder"}, {units, 0, false, "tie"}, {units, 3, false, "tie"}, {units - 1, 0, true, "lucky"}} {
-			rival := s.spend(trunk, c.units, c.hardest, c.lucky)
-			s.ignores(rival, c.symptom, describe(rival, c.units))
-		}
+		s.offers(s.spend(trunk, units-1, 0, true))
 		winner := s.spend(trunk, units+1, []int{0, 3, 1, 3}[round], false)
-		s.adopts(winner, []string{"many easy blocks", "few hard blocks"}[round%2], describe(winner, units+1))
+		event := fmt.Sprintf("a branch of length %d and work %d, when its own had length %d and work %d since the fork",
+			len(winner)-len(trunk), (units+1)<<MinDifficulty, len(s.best)-len(trunk), units<<MinDifficulty)
+		s.adopts(winner, []string{"many easy blocks", "few hard blocks"}[round%2], event)
 		if units++; round == 1 {
 			trunk, units = s.best, s.between(5, 9)
 			s.adopts(s.spend(trunk, units, 2, false), "extension", "an extension of its chain")

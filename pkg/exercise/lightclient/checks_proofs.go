@@ -170,6 +170,10 @@ func branches(s *session) {
 	b = s.grow(b, len(a)-len(b))
 	old := trunk[1].proof(0)
 	proofs := []Proof{old, a[fork].proof(0), a[fork].proof(1), b[fork+1].proof(0), b[fork+1].proof(1)}
+	for _, fake := range proofs[1:] { // forgeries may arrive before or after the originals
+		fake.Path = []Step{{Sibling: fake.Block}}
+		proofs = append(proofs, fake)
+	}
 	prove := func() {
 		for _, i := range s.Rand.Perm(len(proofs)) {
 			s.proves(proofs[i])
@@ -181,10 +185,10 @@ func branches(s *session) {
 		s.answers(onlyA, 0, "no header", "whose block it has not received yet")
 	}
 	s.follows(a)
-	s.ignores(b[:len(b)-1], "follows", "a shorter branch")
 	if !early {
 		prove()
 	}
+	s.offers(b[:len(b)-s.Rand.IntN(2)])
 	if early {
 		s.confirms(onlyA, fork, "early proof", ", and whose proof arrived before the header")
 	}
@@ -205,15 +209,13 @@ func branches(s *session) {
 	s.confirms(both, fork, "both branches", ", and also in the branch that it has left")
 
 	const equal = "a reorganisation to an equally long chain with more work"
-	if s.switches(b.extend(MinDifficulty+1, s.fresh(1)...)) {
-		s.answers(onlyA, 0, "equally long", "whose block was removed by "+equal)
-		s.confirms(onlyB, fork+1, "equally long", ", after "+equal)
-		s.confirms(both, fork+1, "equally long", ", after "+equal)
-		if s.switches(s.grow(a, 1).extend(MinDifficulty+2, s.fresh(1)...)) {
-			s.confirms(onlyA, fork, "equally long", ", after "+equal)
-			s.answers(onlyB, 0, "equally long", "whose block was removed by "+equal)
-		}
-	}
+	s.adopts(b.extend(MinDifficulty+1, s.fresh(1)...), "follows", equal)
+	s.answers(onlyA, 0, "equally long", "whose block was removed by "+equal)
+	s.confirms(onlyB, fork+1, "equally long", ", after "+equal)
+	s.confirms(both, fork+1, "equally long", ", after "+equal)
+	s.adopts(s.grow(a, 1).extend(MinDifficulty+2, s.fresh(1)...), "follows", equal)
+	s.confirms(onlyA, fork, "equally long", ", after "+equal)
+	s.answers(onlyB, 0, "equally long", "whose block was removed by "+equal)
 	leftovers(s, trunk, onlyA)
 }
 
@@ -246,22 +248,14 @@ func deepBranches(s *session) {
 	}
 }
 
-// leftovers looks for blocks that the client remembers from chains that it has refused
-// or left. It stops if the client chooses the wrong chain, which other checks charge.
+// leftovers looks for blocks that the client remembers from chains that it has refused or left.
 func leftovers(s *session, trunk branch, reverted Payment) {
 	theft := s.fresh(1)[0]
 	invalid := s.add(s.best, theft)
-	proof := invalid[len(s.best)].proof(0)
-	s.send(s.unmined(invalid).message())
-	if len(s.outputs()) > 0 {
-		return
-	}
-	s.proves(proof)
+	s.proves(invalid[len(s.best)].proof(0))
+	s.ignores(s.unmined(invalid), "follows", "a chain that holds a proved payment, but whose last header lacks enough work")
 	s.answers(theft, 0, "refused chain", "that is only in a chain with an invalid header")
-
-	if !s.switches(trunk.extend(MinDifficulty+4, s.fresh(1)...)) {
-		return
-	}
+	s.adopts(trunk.extend(MinDifficulty+4, s.fresh(1)...), "follows", "a shorter chain with more work")
 	s.answers(reverted, 0, "reverted", "whose block a reorganisation has removed from its chain")
 	s.confirms(trunk[0].payments[5], 0, "shortened", ", which a reorganisation has made shorter")
 }

@@ -3,6 +3,7 @@ package lightclient
 import (
 	"fmt"
 	"reflect"
+	"slices"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
@@ -20,7 +21,8 @@ type session struct {
 // scripted turns a script into the play of a scenario.
 func scripted(script func(*session)) func(*play.Stage) *play.Problem {
 	return func(stage *play.Stage) *play.Problem {
-		script(&session{Dialogue: stage.Alone(0, "Client")})
+		stage.Config.Names = slices.Insert([]string{"peer 1", "peer 2", "peer 3"}, int(stage.Student), "client")
+		script(&session{Dialogue: stage.Alone(stage.Student, "Client")})
 		return stage.Problem
 	}
 }
@@ -63,98 +65,77 @@ func (s *session) unmined(b branch) branch {
 // send makes a random peer send a message.
 func (s *session) send(message any) { s.Tell(message, s.Others[s.Rand.IntN(len(s.Others))]) }
 
-// outputs lets the client react, and returns what it has output.
-func (s *session) outputs() (values []any) {
+// output lets the client react, and returns its first output, if any. The rules forbid a second.
+func (s *session) output() (sim.Event, bool) {
 	s.Run(5 * time.Millisecond)
 	for _, e := range s.Said() {
 		if e.Kind == sim.EventOutput {
-			values = append(values, e.Value)
+			return e, true
 		}
 	}
-	return values
+	return sim.Event{}, false
 }
 
-// expect notes a problem unless the client outputs exactly want, or nothing if want is
-// nil. The event is a phrase such as "a chain with more work".
-func (s *session) expect(want any, symptom, event string) {
-	got := s.outputs()
-	if s.Failed() || want == nil && len(got) == 0 || want != nil && len(got) == 1 && got[0] == want {
-		return
+// fail notes a problem of the client, and gives the debugger the fork tree.
+func (s *session) fail(at time.Duration, symptom, format string, args ...any) {
+	if !s.Failed() {
+		explain(s.Stage, s.best.tip())
+		s.Report(play.Wrong(at, symptom, "the client "+format, args...).Blame(s.Me, play.LastStep))
 	}
-	if right, ok := want.(Answer); ok && len(got) > 0 {
-		if answer, ok := got[0].(Answer); ok && right.Confirmations > 0 && answer.Confirmations > 0 {
+}
+
+// expect notes a problem unless the client outputs want. The event is a phrase such as "a chain with more work".
+func (s *session) expect(want any, symptom, event string) {
+	got, ok := s.output()
+	right, isAsk := want.(Answer)
+	switch yours, isAnswer := got.Value.(Answer); {
+	case !ok:
+		s.fail(s.Now(), symptom+": silent", "output no %s for %s.", reflect.TypeOf(want).Name(), event)
+	case got.Value == want:
+	case isAsk && isAnswer:
+		if right.Confirmations > 0 && yours.Confirmations > 0 {
 			symptom = "miscounted"
 		}
+		s.fail(got.At, symptom, "gave the wrong Answer for %s. Expected confirmations: %d. Yours: %d.", event, right.Confirmations, yours.Confirmations)
+	default:
+		s.fail(got.At, symptom, "gave the wrong output for %s. Expected: %s. Yours: %s.", event, sim.Show(want), sim.Show(got.Value))
 	}
-	if len(got) > 1 {
-		symptom = "several outputs"
-	} else if len(got) == 0 {
-		symptom += ": silent"
-	}
-	s.explain(want)
-	s.Report(play.Wrong(s.Now(), symptom, "the client %s", describe(want, got, event)).Blame(s.Me, play.LastStep))
 }
 
-// describe says what the client did about an event, when it should have output want.
-func describe(want any, got []any, event string) string {
-	if len(got) == 0 {
-		return fmt.Sprintf("output no %s for %s.", reflect.TypeOf(want).Name(), event)
+// offers sends a valid chain that is not better than the client's, which the rules forbid it to adopt.
+func (s *session) offers(b branch) {
+	s.send(b.message())
+	if _, isAdopted := s.output(); isAdopted {
+		s.ApplyRules() // ends the run, so that the fork tree shows this moment
 	}
-	if len(got) > 1 {
-		return fmt.Sprintf("output %d values for %s.", len(got), event)
-	}
-	switch yours := got[0].(type) {
-	case Tip:
-		if want == nil {
-			return fmt.Sprintf("output a Tip for %s. Expected: no output.", event)
-		}
-	case Answer:
-		if right, ok := want.(Answer); ok {
-			return fmt.Sprintf("gave the wrong Answer for %s. Expected confirmations: %d. Yours: %d.", event, right.Confirmations, yours.Confirmations)
-		}
-	}
-	expected := "no output"
-	if want != nil {
-		expected = sim.Show(want)
-	}
-	return fmt.Sprintf("gave the wrong output for %s. Expected: %s. Yours: %s.", event, expected, sim.Show(got[0]))
 }
 
-// adopts sends a chain that the client must adopt.
+// adopts sends a valid chain that is better than the client's.
 func (s *session) adopts(b branch, symptom, event string) {
+	s.best = b
 	s.send(b.message())
 	s.expect(Tip{b.tip()}, symptom, event)
-	s.best = b
 }
 
-// ignores sends a chain that the client must not adopt.
+// ignores sends an invalid chain.
 func (s *session) ignores(b branch, symptom, event string) {
 	s.send(b.message())
-	s.expect(nil, symptom, event)
+	if got, ok := s.output(); ok {
+		s.fail(got.At, symptom, "output a Tip for %s. Expected: no output.", event)
+	}
 }
 
-// follows sends a longer valid chain, in checks whose subject is something else.
+// follows is adopts for checks whose subject is something else.
 func (s *session) follows(b branch) {
 	s.adopts(b, "follows", "a valid chain with more work than its own")
 }
 
-// switches sends a chain that has more work but is not longer, and reports whether the
-// client adopts it. A refusal is no problem here, because the check "work" charges it.
-func (s *session) switches(b branch) bool {
-	s.send(b.message())
-	if len(s.outputs()) == 0 {
-		return false
-	}
-	s.best = b
-	return true
-}
-
-// proves sends proofs, which cause no output.
+// proves sends proofs.
 func (s *session) proves(proofs ...Proof) {
 	for _, p := range proofs {
 		s.send(p)
 	}
-	s.expect(nil, "answers a proof", "a Proof")
+	s.output()
 }
 
 // answers asks about a payment. The situation is a clause that describes the payment.
