@@ -34,8 +34,8 @@ func TestTheDebuggerOpensOnTheCause(t *testing.T) {
 		check, event, field string
 		tips                []string
 	}{
-		{"pool", "n0 receives Payment", "pool", []string{"expected actual"}},    // the event has changed the field
-		{"parents", "n0 receives Block", "tip", []string{"actual", "expected"}}, // it should have changed it
+		{"pool", "n1 receives Payment", "pool", []string{"expected actual"}},    // the event has changed the field
+		{"parents", "n1 receives Block", "tip", []string{"actual", "expected"}}, // it should have changed it
 	} {
 		var output struct{ Recording cluster.Recording }
 		result := fullnode.Check(new(stubborn), c.check).Results[0]

@@ -13,7 +13,7 @@ import (
 
 var repertoire = play.Repertoire{
 	Config: sim.Config{Nodes: 4, Names: []string{"n0", "n1", "n2", "n3"}},
-	Runs:   4,
+	Runs:   4, Rules: rules, Varied: true,
 	Scenarios: []play.Scenario{
 		{Name: "pool", Points: 10, Play: scripted(pool), Expect: "The node admits and relays each payment that is valid after those in its pool, within the limit for its sender, and no other."},
 		{Name: "blocks", Points: 15, Play: scripted(blocks), Expect: "The node follows the chain with the most work, relays each new tip, and removes from its pool what that chain rules out."},
@@ -234,20 +234,12 @@ func parents(s *session) {
 }
 
 func restart(s *session) {
-	s.durable = true
 	s.reboots("empty", "a restart before the first block")
 	ann := script.Series("Ann", 0, 3)
 	s.extend(ann[0])
-	before := len(s.Events())
 	s.reboots("one block", "a restart")
-	for _, e := range script.Only(sim.EventWrite, s.EventsFrom(before)) {
-		s.Fail(e.At, "saves on restart", "the node wrote to its disk while it restored its blocks. Its log would grow with every restart.")
-	}
 	s.ignores(ann[0], "replay", "a restart, and a payment that is in its chain")
 	s.ignores(s.chain.Last(), "duplicate", "a restart, and a block that it already had")
-	for _, e := range script.Only(sim.EventWrite, s.Reaction(s.Peer(), s.chain.Last())) {
-		s.Fail(e.At, "saves again", "the node wrote to its disk when it received a block that it already had. Peers repeat their tips every second, so the disk would fill up.")
-	}
 	s.admits("pool", "a restart, and a valid payment", ann[1])
 	s.mines(ann[1:2], nil, "mine", "a restart, and a Mine message")
 	s.reboots("own block", "a restart that follows a block of its own")
@@ -258,6 +250,7 @@ func restart(s *session) {
 	s.keeps("a block whose branch has exactly as much work as its chain", side.Last())
 	s.reboots("tie", "a restart with two branches of equal work")
 	s.serves(side.Last(), "side branch", "a block on a side branch, after a restart")
+	s.ignores(side.Last(), "duplicate", "a restart, and a block that it already had on a side branch")
 	side = side.Grow(s.Rand, 2)
 	s.holds(side[4], side[3].Hash(), "orphan", "a block whose parent it has never seen")
 	s.switches(side[3], side, nil, "child", "the missing parent of a block that it holds")
@@ -278,17 +271,12 @@ func restart(s *session) {
 // savesOnlyValid sends blocks that the node must not save, because any peer could fill its disk with them.
 func (s *session) savesOnlyValid() {
 	writes := func(b coin.Block) int { return len(script.Only(sim.EventWrite, s.Reaction(s.Peer(), b))) }
-	const reason = "A peer could fill the disk with such blocks."
 	next := s.chain.Grow(s.Rand, 3)[len(s.chain):]
-	if writes(tampered(next[0])) > 0 {
-		s.Fail(s.Now(), "saves invalid", "the node wrote to its disk when it received an invalid block. "+reason)
-	}
+	s.sends(s.Peer(), tampered(next[0]))
 	usual := writes(next[0])
-	if writes(tampered(next[2])) > 0 {
-		s.Fail(s.Now(), "saves held", "the node wrote to its disk when it received a block that it cannot validate yet, because the parent is missing. "+reason)
-	}
+	s.sends(s.Peer(), tampered(next[2]))
 	if n := writes(next[1]); n > usual {
-		s.Fail(s.Now(), "saves invalid", "the node wrote to its disk %d times instead of %d when it connected a block whose held child is invalid. "+reason, n, usual)
+		s.Fail(s.Now(), "saves invalid", "the node wrote to its disk %d times instead of %d when it connected a block whose held child is invalid.", n, usual)
 	}
 }
 

@@ -21,18 +21,19 @@ func together(s *play.Stage) *play.Problem {
 // network runs three of the student's nodes beside Mallory. Eve pays the shop on one side of a
 // partition, and herself on the other. The network is lossy for a while after it has healed.
 func network(s *play.Stage) {
-	const honest, mallory = 3, sim.ID(3)
+	mallory, honest := s.Student, s.Others()
+	alone, a, b := honest[0], honest[1], honest[2]
 	calm := sim.Link{Latency: sim.Constant(10 * time.Millisecond)}
 	s.Config.Link = calm
-	s.Open(&play.Cast{}, play.As("Node", 0, 1, 2))
+	s.Stagger(time.Second)
+	s.Open(&play.Cast{}, play.As("Node", honest...))
+	s.Run(time.Second)
 	mine := func(id sim.ID, difficulty int) {
 		s.Request(id, coin.Mine{Miner: coin.Ben, Difficulty: difficulty, First: s.Rand.IntN(1 << 30), Attempts: 1 << 20})
 		s.Run(100 * time.Millisecond)
 	}
 	ann := script.Series("Ann", 0, 3)
 	purchase, refund := script.Pay("Eve", coin.Shop, 90, 1, 0), script.Pay("Eve", coin.Eve, 90, 1, 0)
-	alone := sim.ID(s.Rand.IntN(honest))
-	a, b := (alone+1)%honest, (alone+2)%honest
 
 	s.Request(a, ann[0])
 	s.Run(100 * time.Millisecond)
@@ -53,7 +54,7 @@ func network(s *play.Stage) {
 	s.SetLinks(sim.Link{Latency: sim.Uniform(5*time.Millisecond, 30*time.Millisecond), Loss: .3, Duplicate: .2})
 	greedy := script.Chain{}.Draft(s.Rand, 9)
 	greedy.Miner, greedy.Reward = coin.Mallory, 1000
-	for id := range sim.ID(honest) {
+	for _, id := range honest {
 		s.Say(mallory, id, script.Seal(greedy))
 		s.Say(mallory, id, script.Theft(coin.Ben, coin.Opening()))
 	}
@@ -78,10 +79,10 @@ func network(s *play.Stage) {
 	}
 }
 
-// judgeAnswers expects the first nodes to have empty pools and the chain with the most work, which it returns.
-func judgeAnswers(s *play.Stage, nodes sim.ID) script.Chain {
+// judgeAnswers expects the nodes to have empty pools and the chain with the most work, which it returns.
+func judgeAnswers(s *play.Stage, nodes []sim.ID) script.Chain {
 	best, found := heaviest(s)
-	for id := range nodes {
+	for _, id := range nodes {
 		failed, t := s.Failed(), script.Talk{Dialogue: &play.Dialogue{Stage: s, Me: id}}
 		answer := ask(t)
 		switch wrong := script.Difference(answer.State, best.State()); {

@@ -19,7 +19,6 @@ type walk struct {
 
 func randomWalk(s *session) {
 	w := &walk{session: s, branches: []script.Chain{nil}, arrived: map[coin.Hash]bool{}, copied: map[coin.Hash]bool{}}
-	s.durable = true
 	for range 130 {
 		if s.Failed() {
 			return

@@ -15,16 +15,15 @@ import (
 // an event is a phrase such as "a block on a side branch".
 type session struct {
 	script.Talk
-	chain   script.Chain   // what the node must be following
-	pool    []coin.Payment // what must be in its pool
-	durable bool           // it must sync whatever it writes
+	chain script.Chain   // what the node must be following
+	pool  []coin.Payment // what must be in its pool
 
 	answered time.Duration // when it last answered an Ask
 }
 
 func scripted(run func(*session)) func(*play.Stage) *play.Problem {
 	return func(stage *play.Stage) *play.Problem {
-		run(&session{Talk: script.Talk{Dialogue: stage.Alone(0, "Node")}})
+		run(&session{Talk: script.Talk{Dialogue: stage.Alone(stage.Student, "Node")}})
 		return stage.Problem
 	}
 }
@@ -38,16 +37,7 @@ func (s *session) add(c script.Chain, payments ...coin.Payment) script.Chain {
 
 // sends delivers a message, and returns what the node sends in reaction.
 func (s *session) sends(from sim.ID, message any) []sim.Event {
-	events := s.Reaction(from, message)
-	for _, e := range slices.Backward(events) {
-		if e.Kind == sim.EventSync || !s.durable {
-			break
-		}
-		if _, isBlock := e.Value.(coin.Block); isBlock && e.Kind == sim.EventWrite {
-			s.Fail(e.At, "not synced", "the node wrote a block to its disk, but did not sync before the event ended, so a crash could lose that block.")
-		}
-	}
-	return script.Only(sim.EventSend, events)
+	return script.Only(sim.EventSend, s.Reaction(from, message))
 }
 
 // ask returns a node's Answer.
