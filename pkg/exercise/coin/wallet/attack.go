@@ -23,8 +23,7 @@ type heist struct {
 
 func withAttacker(run func(*heist)) func(*play.Stage) *play.Problem {
 	return func(stage *play.Stage) *play.Problem {
-		stage.Config.Names = []string{"Eve", "n0", "n1", "n2"}
-		run(&heist{Talk: script.Talk{Dialogue: stage.Alone(0, "Attacker")}, over: true})
+		run(&heist{Talk: alone(stage, "Eve", "Attacker"), over: true})
 		return stage.Problem
 	}
 }
@@ -119,7 +118,10 @@ func (h *heist) published(sent []sim.Event, event string) {
 
 func secret(h *heist) {
 	const easy = coin.MinDifficulty
-	h.mine(easy) // before any attack
+	for range h.Rand.IntN(3) { // before any attack
+		h.honest(easy)
+	}
+	h.mine(easy)
 	h.deliver()
 	h.begin()
 	h.mine(easy)

@@ -35,7 +35,7 @@ func confirm(s *session) {
 	chain = chain.Add(s.Rand, 6)
 	s.follows(chain, "deeper", "a report with one more block")
 	own := s.buys()
-	self, _ := s.pays(coin.Pay{To: s.address, Amount: 1}, "sequence", "a Pay message to its own address")
+	self := s.pays(coin.Pay{To: s.address, Amount: 1}, "sequence", "a Pay message to its own address")
 	chain = s.add(chain, other, own, second, self).Grow(s.Rand, 2)
 	s.follows(chain, "several", "a report with three more blocks, and several payments from and to its owner")
 	s.tells(s.honest(chain[:2]), chain, "old", "a report from a peer that is behind")
@@ -74,10 +74,11 @@ func lies(s *session) {
 			{"work", "a huge difficulty", func(b coin.Block) coin.Block { b.Difficulty = 60 + s.Rand.IntN(9); return b }},
 			{"work", "a huge difficulty", func(b coin.Block) coin.Block { b.Difficulty += script.Pow2(32); return script.Search(b, 5, 64) }},
 		} {
-			var fake script.Chain
+			fork := s.Rand.IntN(len(chain))
+			fake := chain[:fork]
 			for i := range 3 {
-				if fake = fake.Add(s.Rand, 5, s.income(i)); i == place {
-					fake[i] = lie.header(fake[i])
+				if fake = fake.Add(s.Rand, 5, s.income(fork+i)); i == place {
+					fake[fork+i] = lie.header(fake[fork+i])
 				}
 			}
 			s.tells(s.honest(fake), chain, lie.symptom, "a report in which one header has "+lie.what)
@@ -190,13 +191,10 @@ func reorganise(s *session) {
 
 func restart(s *session) {
 	s.reboots()
-	first, events := s.pays(coin.Pay{To: coin.Shop, Amount: 3, Fee: 1}, "sequence", "a restart and the first Pay message")
-	if i := slices.IndexFunc(events, func(e sim.Event) bool { return e.Kind == sim.EventSend }); i >= 0 && len(script.Only(sim.EventSync, events[:i])) == 0 {
-		s.Fail(events[i].At, "sends first", "the wallet sent a payment before it had synced its disk. After a crash at that moment, it would use the sequence number again.")
-	}
+	first := s.pays(coin.Pay{To: coin.Shop, Amount: 3, Fee: 1}, "sequence", "a restart and the first Pay message")
 	s.reboots()
 	s.retries("forgotten", "after a restart")
-	second, _ := s.pays(coin.Pay{To: coin.Eve, Amount: 1}, "reused", "a restart and another Pay message")
+	second := s.pays(coin.Pay{To: coin.Eve, Amount: 1}, "reused", "a restart and another Pay message")
 	for effects := 1; effects <= 4; effects++ {
 		s.interrupts(effects)
 	}

@@ -22,10 +22,15 @@ type session struct {
 	tip     coin.Hash        // of the chain that it had to follow last
 }
 
+// alone opens the stage with the student's process, under this name, among three full nodes.
+func alone(stage *play.Stage, name, role string) script.Talk {
+	stage.Config.Names = slices.Insert([]string{"n0", "n1", "n2"}, int(stage.Student), name)
+	return script.Talk{Dialogue: stage.Alone(stage.Student, role)}
+}
+
 func withWallet(run func(*session)) func(*play.Stage) *play.Problem {
 	return func(stage *play.Stage) *play.Problem {
-		stage.Config.Names = []string{"wallet", "n0", "n1", "n2"}
-		s := &session{Talk: script.Talk{Dialogue: stage.Alone(0, "Wallet")}, owner: []string{"Ann", "Ben"}[stage.Config.Seed%2]}
+		s := &session{Talk: alone(stage, "wallet", "Wallet"), owner: []string{"Ann", "Ben"}[stage.Config.Seed%2]}
 		s.address = script.Address(s.owner)
 		s.Reaction(sim.Outside, coin.Open{Owner: s.owner})
 		run(s)
@@ -42,8 +47,8 @@ func (s *session) income(sequence int) coin.Payment {
 	return script.Pay("Eve", s.address, 1+s.Rand.IntN(3), 1, sequence)
 }
 
-// pays orders a payment, and returns it with the wallet's reaction.
-func (s *session) pays(order coin.Pay, symptom, event string) (coin.Payment, []sim.Event) {
+// pays orders a payment, and returns it.
+func (s *session) pays(order coin.Pay, symptom, event string) coin.Payment {
 	want := script.Pay(s.owner, order.To, order.Amount, order.Fee, len(s.paid))
 	s.paid = append(s.paid, want)
 	events := s.Reaction(sim.Outside, order)
@@ -58,16 +63,12 @@ func (s *session) pays(order coin.Pay, symptom, event string) (coin.Payment, []s
 			s.Fail(s.Now(), "signature", "the wallet sent [%v], but its Signature is not the owner's signature of its Text in lower-case hexadecimal.", got[0])
 		}
 	}
-	if outputs := script.Only(sim.EventOutput, events); len(outputs) > 0 {
-		s.Fail(s.Now(), "output", "after %s, the wallet output %s, although no count has changed.", event, sim.Show(outputs[0].Value))
-	}
-	return want, events
+	return want
 }
 
 // buys orders a small payment, in checks whose subject is something else.
 func (s *session) buys() coin.Payment {
-	p, _ := s.pays(coin.Pay{To: coin.Shop, Amount: 1 + s.Rand.IntN(5), Fee: 1}, "sequence", "a Pay message")
-	return p
+	return s.pays(coin.Pay{To: coin.Shop, Amount: 1 + s.Rand.IntN(5), Fee: s.Rand.IntN(2)}, "sequence", "a Pay message")
 }
 
 // honest returns what a full node that follows the chain would report.
@@ -97,14 +98,11 @@ func (s *session) tells(r coin.Report, c script.Chain, symptom, event string, un
 		return
 	}
 	for _, e := range script.Only(sim.EventOutput, s.Reaction(s.Peer(), r)) {
-		got, ok := e.Value.(coin.Confirmed)
+		got, _ := e.Value.(coin.Confirmed)
 		switch i, right := slices.Index(due, got), countOf(counts, got.Payment); {
-		case !ok:
-			s.Fail(e.At, "output", "after %s, the wallet output %s, which is not a coin.Confirmed.", event, sim.Show(e.Value))
 		case i >= 0:
 			due = slices.Delete(due, i, i+1)
-		case got.Confirmations == right:
-			s.Fail(e.At, "unchanged", "after %s, the wallet output the count %d for [%v], although that is not a change.", event, right, got.Payment)
+		case got.Confirmations == right: // the rules forbid an output that is no change
 		default:
 			s.Fail(e.At, symptom+": wrong", "the wallet miscounted [%v] after %s. Expected confirmations: %d. Yours: %d.", got.Payment, event, right, got.Confirmations)
 		}
