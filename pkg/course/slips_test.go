@@ -24,10 +24,10 @@ var slips = []slip{
 	{"no Sync", "04b-lamport-clock", "env.Disk().Sync()", "", "restart", ""},
 	{"a Want for an unknown block is answered", "13a-longest-chain", "b, known := miner.blocks[v.ID]; known", "b := miner.blocks[v.ID]; true", "loss partition payments", "has never had such a block"},
 	{"at most 8 payments in a block", "13a-longest-chain", "return payments", "return payments[:min(8, len(payments))]", "payments", ""},
-	// Only forks has very deep reorganisations, but the random branches of loss also reach a depth of 20.
+	// Only forks has very deep reorganisations, but the random branches of loss and payments also reach a depth of 20.
 	{"no reorganisation deeper than 20", "13a-longest-chain", "if miner.height(b.ID) > miner.height(miner.end) {",
 		"mine, fork := map[int]bool{0: true}, b.ID\nfor id := miner.end; id != 0; id = miner.blocks[id].Parent { mine[id] = true }\n" +
-			"for !mine[fork] { fork = miner.blocks[fork].Parent }\nif miner.height(b.ID) > miner.height(miner.end) && miner.height(miner.end)-miner.height(fork) <= 20 {", "forks loss", "shorter chain"},
+			"for !mine[fork] { fork = miner.blocks[fork].Parent }\nif miner.height(b.ID) > miner.height(miner.end) && miner.height(miner.end)-miner.height(fork) <= 20 {", "forks loss payments", "shorter chain"},
 	{"no reorganisation deeper than 100", "13a-longest-chain", "if miner.height(b.ID) > miner.height(miner.end) {",
 		"mine, fork := map[int]bool{0: true}, b.ID\nfor id := miner.end; id != 0; id = miner.blocks[id].Parent { mine[id] = true }\n" +
 			"for !mine[fork] { fork = miner.blocks[fork].Parent }\nif miner.height(b.ID) > miner.height(miner.end) && miner.height(miner.end)-miner.height(fork) <= 100 {", "forks", "shorter chain"},
