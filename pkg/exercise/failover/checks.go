@@ -20,15 +20,17 @@ var repertoire = play.Repertoire{
 		Disk:   sim.DiskLaw{Torn: 1},
 		Budget: sim.Budget{Events: 50_000},
 	},
-	Runs: 12,
+	Runs:   12,
+	Rules:  rules,
+	Varied: true,
 	Scenarios: []play.Scenario{
-		{Name: "calm", Points: 10, Play: inTurn(scripted(calm), large("steady", steady(ms, 190*ms))), Expect: "Without faults, every update and query gets the right answer in time, even while more requests keep coming."},
+		{Name: "calm", Points: 10, Play: inTurn(scripted(calm), large("steady", crowded)), Expect: "Without faults, every update and query gets the right answer in time, even while more requests keep coming."},
 		{Name: "every-backup", Points: 20, Play: some(scripted(everyBackup), scripted(silence)), Expect: "Every update that was confirmed or shown to a client is in the log of every member of the view, whichever of them becomes the primary."},
 		{Name: "loss", Points: 15, Play: inTurn(scripted(outage), scripted(loss), large("backlog", backlog), large("steady", busyOutage)), Expect: "Every request is answered, and no confirmed update vanishes, although messages are lost, duplicated and reordered."},
-		{Name: "failover", Points: 15, Play: inTurn(scripted(shorter), misdirected, scripted(takeover)), Expect: "A new primary returns no update that could still be lost, and all members adopt its log."},
-		{Name: "fencing", Points: 20, Play: inTurn(scripted(overtaken), some(scripted(fencing), replaced), large("unannounced", unannounced)), Expect: "A primary that has been replaced without knowing it causes no lost updates or stale answers."},
+		{Name: "failover", Points: 15, Play: inTurn(scripted(shorter), scripted(misdirected), scripted(takeover)), Expect: "A new primary returns no update that could still be lost, and all members adopt its log."},
+		{Name: "fencing", Points: 20, Play: inTurn(scripted(duplicateView), some(scripted(fencing), scripted(demoted)), large("unannounced", unannounced)), Expect: "A primary that has been replaced without knowing it causes no lost updates or stale answers."},
 		{Name: "power", Points: 10, Play: inTurn(scripted(alone), scripted(rewritten), scripted(power), large("old view", restartedPrimary), large("old state", restartedBackup)), Expect: "Every update that was confirmed or shown to a client survives a power failure, whatever the servers were doing, and whichever old messages arrive afterwards."},
-		{Name: "repeat", Points: 10, Play: inTurn(withRepeats(repeat), carriedOver, scripted(rewritten), withRepeats(restartedBackup), stormy, large("long log", longLog)), Expect: "A retried update is answered again, but appears in the log only once. All guarantees hold under random view changes, crashes and network faults."},
+		{Name: "repeat", Points: 10, Play: inTurn(withRepeats(repeat), scripted(rewritten), withRepeats(restartedBackup), stormy, large("long log", longLog)), Expect: "A retried update is answered again, but appears in the log only once. All guarantees hold under random view changes, crashes and network faults."},
 	},
 }
 
@@ -41,7 +43,7 @@ func backups(p *script) (a, b sim.ID) {
 	return a, 3 - a
 }
 
-// busy is nine requests to S1, one after the other.
+// busy is nine requests to server 0, one after the other.
 func (p *script) busy(within time.Duration) {
 	for i := range 9 {
 		at := 100*ms + time.Duration(i)*150*ms + time.Duration(p.Rand.IntN(100))*ms
@@ -53,9 +55,20 @@ func (p *script) busy(within time.Duration) {
 	}
 }
 
+// flawless is the world of step 1, in which S1 is the primary and no message overtakes another.
+func (p *script) flawless() {
+	p.parts = []sim.ID{0, 1, 2}
+	p.Config.Link.Latency = sim.Constant(p.Between(5*ms, 20*ms))
+}
+
 func calm(p *script) {
-	p.Config.Link.Latency = sim.Constant(10 * ms)
-	p.busy(soon)
+	p.flawless()
+	p.busy(190 * ms)
+}
+
+func crowded(p *script) {
+	p.flawless()
+	steady(p, ms, 190*ms)
 }
 
 // everyBackup crashes the primary while one backup lacks an update, and makes
@@ -112,7 +125,7 @@ func takeover(p *script) {
 	p.crash(500*ms, 0)
 	p.AddFaults(sim.Heal(500 * ms))
 	last := has
-	switch p.Config.Seed % 3 {
+	switch p.Config.Seed / 3 % 3 { // Seed % 3 chooses the first primary
 	case 0: // it shows the update, and the other never gets it
 		last = lacks
 		p.AddFaults(sim.Partition(590*ms, sim.Group{has}, sim.Group{lacks}))
@@ -137,7 +150,7 @@ func takeover(p *script) {
 	p.query(2500*ms, last, soon)
 }
 
-// fencing has S1 go on as the primary of view 1; in view 3 it is a
+// fencing has server 0 go on as the primary of view 1; in view 3 it is a
 // backup, in view 4 all that is left.
 func fencing(p *script) {
 	next, other := backups(p)

@@ -2,10 +2,8 @@ package failover
 
 import (
 	"fmt"
-	"slices"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/exercise/internal/backtrack"
 	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -39,7 +37,7 @@ func inTurn(plays ...func(*play.Stage) *play.Problem) func(*play.Stage) *play.Pr
 	}
 }
 
-// delay gives that latency to the messages that others send S1 in the 20 ms
+// delay gives that latency to the messages that others send server 0 in the 20 ms
 // after a moment.
 func (p *script) delay(at, latency time.Duration) {
 	p.slow(at, at+20*ms, sim.Group{1, 2}, sim.Group{0}, latency)
@@ -64,21 +62,17 @@ func silence(p *script) {
 	p.pause(10*ms, 100*ms, a)
 	p.pause(10*ms, 250*ms, b)
 	p.update(20*ms, 0, soon)
-	p.forbid(20*ms, 100*ms, "one ack", "no backup has acknowledged anything")
-	p.forbid(100*ms, 250*ms, "one ack", "one of the backups has not acknowledged anything")
 
 	p.pause(1100*ms, 1150*ms, a, b)
 	p.update(1110*ms, 0, soon)
 	p.query(1112*ms, 0, soon)
 	p.update(1114*ms, 0, soon)
-	p.forbid(1110*ms, 1150*ms, "one ack", "no backup has acknowledged the request's round")
 
 	p.slow(2200*ms, 2380*ms, sim.Group{a, b}, sim.Group{0}, 400*ms)
 	p.query(2201*ms, 0, never)
 	p.view(2380*ms, 2, 0, 1, 2)
 	p.pause(2390*ms, 2800*ms, a, b)
 	p.update(2400*ms, 0, soon)
-	p.forbid(2400*ms, 2800*ms, "old ack", "in view 2 no backup has acknowledged the request's round")
 
 	p.AddFaults(sim.OneWay(3300*ms, sim.Group{0}, sim.Group{a, b}), sim.Heal(3350*ms))
 	for i := range time.Duration(3) {
@@ -91,16 +85,18 @@ func silence(p *script) {
 	p.query(4420*ms, 0, soon)
 }
 
-// outage loses the states or the acknowledgements of the only backup for five seconds, while requests pile up.
+// outage loses the states or the acknowledgements of one backup for up to twelve seconds,
+// while requests pile up.
 func outage(p *script) {
-	p.view(10*ms, 2, 0, 1)
-	from := sim.ID(p.Config.Seed / 2 % 2)
-	p.AddFaults(sim.OneWay(10*ms, sim.Group{from}, sim.Group{1 - from}), sim.Heal(5000*ms))
-	for i := range time.Duration(50) {
+	members := []sim.ID{0, 1, 2}[:2+p.Rand.IntN(2)]
+	p.view(10*ms, 2, members...)
+	from, end := sim.ID(p.Config.Seed/2%2), p.Between(time.Second, 12*time.Second)
+	p.AddFaults(sim.OneWay(10*ms, sim.Group{from}, sim.Group{1 - from}), sim.Heal(end))
+	for i := range time.Duration(1 + p.Rand.IntN(40)) {
 		if at := 20*ms + i*ms; p.Config.Seed%2 == 0 {
-			p.query(at, 0, 6500*ms)
+			p.query(at, 0, end.Round(ms)+1500*ms)
 		} else {
-			p.update(at, 0, 6500*ms)
+			p.update(at, 0, end.Round(ms)+1500*ms)
 		}
 	}
 }
@@ -115,13 +111,11 @@ func large(symptom string, write func(*script)) func(*play.Stage) *play.Problem 
 	}
 }
 
-// steady sends S1 one query after another, for as long as the first one may wait.
-func steady(gap, within time.Duration) func(*script) {
-	return func(p *script) {
-		p.remark = fmt.Sprintf(" A query arrived every %v.", gap)
-		for at := gap; at <= gap+within; at += gap {
-			p.query(at, 0, within)
-		}
+// steady sends server 0 one query after another, for as long as the first one may wait.
+func steady(p *script, gap, within time.Duration) {
+	p.remark = fmt.Sprintf(" A query arrived every %v.", gap)
+	for at := gap; at <= gap+within; at += gap {
+		p.query(at, 0, within)
 	}
 }
 
@@ -129,7 +123,7 @@ func steady(gap, within time.Duration) func(*script) {
 func busyOutage(p *script) {
 	p.view(ms, 2, 0, 1)
 	p.AddFaults(sim.OneWay(0, sim.Group{0}, sim.Group{1}), sim.Heal(200*ms))
-	steady(15*ms, 1500*ms)(p)
+	steady(p, 15*ms, 1500*ms)
 }
 
 // backlog cuts off the only backup while many queries arrive.
@@ -158,21 +152,8 @@ func longLog(p *script) {
 	p.query(1600*ms, 1, soon)
 }
 
-// overtaken replaces S1 while the acknowledgements of its first round are in
-// flight. They say nothing about the requests that it gets after that.
-func overtaken(p *script) {
-	p.Config.Link.Latency = sim.Constant(ms)
-	p.delay(10*ms, 300*ms)
-	p.query(11*ms, 0, never)
-	p.view(40*ms, 2, 1, 2)
-	p.update(50*ms, 1, soon)
-	p.query(200*ms, 0, never)
-	p.update(210*ms, 0, never)
-	p.query(400*ms, 1, soon)
-}
-
-// unannounced never tells S2 of view 2, so the states of both primaries reach it in view 1.
-// Later, S3 is told of view 4 after its first state.
+// unannounced never tells server 1 of view 2, so the states of both primaries reach it in view 1.
+// Later, server 2 is told of view 4 after its first state.
 func unannounced(p *script) {
 	p.remark = " A new primary had learned of its view before its backup."
 	p.query(10*ms, 0, soon)
@@ -202,20 +183,11 @@ func shorter(p *script) {
 }
 
 // misdirected sends an update to a backup, which must ignore it. Then that server is
-// alone, and must answer at once.
-func misdirected(s *play.Stage) *play.Problem {
-	scripted(func(p *script) {
-		p.update(50*ms, 1, never)
-		p.view(60*ms, 2, 1)
-		p.query(70*ms, 1, 40*ms)
-	})(s)
-	for out, r := range play.Outputs[Result](s) {
-		if len(r.Log) > 0 {
-			wrong := play.Wrong(out.At, "misdirected", "S2 has put update %d into its log, although it received that update as a backup.", r.Log[0].ID)
-			s.Report(wrong.Blame(1, backtrack.Received[Update](s.Events(), 1)))
-		}
-	}
-	return s.Problem
+// alone, and must answer immediately.
+func misdirected(p *script) {
+	p.update(50*ms, 1, never)
+	p.view(60*ms, 2, 1)
+	p.query(70*ms, 1, 40*ms)
 }
 
 // rewritten restarts a backup that has taken over a log no longer than its own.
@@ -231,37 +203,6 @@ func rewritten(p *script) {
 	p.query(530*ms, 1, soon)
 }
 
-// secondView is when unconfirmed announces view 2.
-const secondView = 40 * ms
-
-// unconfirmed repeats an update that no backup has, while acknowledgements of the
-// last view arrive.
-func unconfirmed(p *script) {
-	p.Config.Link.Latency = sim.Constant(ms)
-	p.delay(10*ms, 100*ms)
-	p.query(11*ms, 0, never)
-	p.view(secondView, 2, 0, 1, 2)
-	p.pause(45*ms, 200*ms, 1, 2)
-	p.again(60*ms, 0, p.update(50*ms, 0, soon), soon)
-	p.forbid(50*ms, 200*ms, "repeat", "in view 2 no backup has acknowledged anything")
-}
-
-// carriedOver performs unconfirmed. A primary may still answer the query of view 1 in view 2. But
-// then no dropped request reveals that it adopts a view twice, so it also gets duplicateView.
-func carriedOver(s *play.Stage) *play.Problem {
-	return inTurn(scripted(unconfirmed), func(s *play.Stage) *play.Problem {
-		carried := slices.ContainsFunc(s.Outputs(), func(out sim.Out) bool {
-			_, ok := out.Value.(Result)
-			return ok && out.At > secondView
-		})
-		if carried && scripted(duplicateView)(s) != nil && s.Problem.Kind == "lost" {
-			s.Problem.Kind = "duplicate view"
-			s.Problem.Blame(0, backtrack.Received[View](s.Events(), 0))
-		}
-		return s.Problem
-	})(s)
-}
-
 // duplicateView announces view 1 again while acknowledgements are in flight. They say nothing
 // about the next update, which reaches no backup.
 func duplicateView(p *script) {
@@ -272,8 +213,6 @@ func duplicateView(p *script) {
 	p.AddFaults(sim.OneWay(55*ms, sim.Group{0}, sim.Group{1, 2}))
 	p.view(60*ms, 1, 0, 1, 2)
 	p.update(70*ms, 0, never)
-	p.view(200*ms, 2, 1)
-	p.query(210*ms, 1, soon)
 }
 
 // alone crashes a primary without backups in the middle of an update.
@@ -289,7 +228,7 @@ func alone(p *script) {
 	p.query(120*ms, 0, soon)
 }
 
-// restartedPrimary restarts S1 while acknowledgements are in flight. They say nothing about
+// restartedPrimary restarts server 0 while acknowledgements are in flight. They say nothing about
 // the next update, which reaches no backup.
 func restartedPrimary(p *script) {
 	p.slow(0, 200*ms, sim.Group{1, 2}, sim.Group{0}, 700*ms)
@@ -299,7 +238,7 @@ func restartedPrimary(p *script) {
 	p.restartInOldView(0)
 }
 
-// restartedBackup restarts S2 before an overtaken state reaches it.
+// restartedBackup restarts server 1 before an overtaken state reaches it.
 func restartedBackup(p *script) {
 	p.slow(0, 200*ms, sim.Group{0}, sim.Group{1}, 700*ms)
 	p.update(10*ms, 0, never)
@@ -307,9 +246,9 @@ func restartedBackup(p *script) {
 	p.restartInOldView(1)
 }
 
-// restartInOldView restarts a server, and sends it view 1 again. Later, S2 takes over alone.
+// restartInOldView restarts a server, and sends it view 1 again. Later, server 1 takes over alone.
 func (p *script) restartInOldView(id sim.ID) {
-	p.remark = fmt.Sprintf(" S%d had restarted, and then received an old message of view 1.", id+1)
+	p.remark = fmt.Sprintf(" S%d had restarted, and then received an old message of view 1.", p.parts[id]+1)
 	p.AddFaults(sim.Crash(500*ms, id), sim.Restart(510*ms, id))
 	if !p.repeats { // a server that forgets its view fails only the check power
 		p.RequestAt(520*ms, id, View{1, []sim.ID{0, 1, 2}})
@@ -318,31 +257,12 @@ func (p *script) restartInOldView(id sim.ID) {
 	p.query(1010*ms, 1, soon)
 }
 
-// replaced also looks at what S1 sends as the only backup of view 3.
-func replaced(s *play.Stage) *play.Problem {
-	problem := scripted(demoted)(s)
-	for _, e := range s.Events() {
-		if m, ok := e.Value.(State); ok && e.Kind == sim.EventSend && e.Node == 0 && m.View == 3 {
-			kind := "again"
-			if e.At >= staleView {
-				kind = "usurper"
-			}
-			wrong := play.Wrong(e.At, kind, "S1 sent a State in view 3, although it is a backup in that view.")
-			return wrong.Blame(0, e.Step)
-		}
-	}
-	return problem
-}
-
-// staleView is when S1 is told a view that is over.
-const staleView = 1100 * ms
-
-// demoted tells S1, a primary that owes an answer, that it is a backup, then
+// demoted tells server 0, a primary that owes an answer, that it is a backup, then
 // of a view before that one, and makes requests all the same. A state of the next
-// view comes before the view does, and older ones after it. In the end S1 is
+// view comes before the view does, and older ones after it. In the end server 0 is
 // alone.
 func demoted(p *script) {
-	const resent, end = 4000 * ms, 10_000 * ms
+	const staleView, resent, end = 1100 * ms, 4000 * ms, 10_000 * ms
 	next, other := backups(p)
 	p.crash(5*ms, other)
 	p.query(10*ms, 0, never)
@@ -351,7 +271,6 @@ func demoted(p *script) {
 	p.view(staleView, 2, 0)
 	p.update(staleView+2*ms, 0, never)
 	p.query(staleView+4*ms, 0, never)
-	p.forbid(staleView, 1150*ms, "replaced", "in view 3 S1 is a backup")
 
 	p.delay(1150*ms, end-1250*ms)
 	for i := range time.Duration(3) { // more rounds than any later view has
