@@ -26,8 +26,8 @@ var causes = []struct {
 }{
 	{"03a", "nodedup", "bank", "bank receives Request from Ann", 739}, // the second credit, not Ann's retry
 	{"03a", "nosync", "bank", "bank receives Request from Ann", 3587}, // the reply, not the crash
-	{"06a", "heard-kept", "S3", "S3 receives Copy from S1", 20},       // the start of phase 2
-	{"06a", "no-writer", "S2", "Put is sent to S2 from outside", 1300},
+	{"06a", "heard-kept", "S4", "S4 receives Copy from S2", 20},       // the start of phase 2
+	{"06a", "no-writer", "S3", "Put is sent to S3 from outside", 1300},
 	{"09a", "accept-is-no-promise", "A2", "A2 receives Accept green from Ann", 31},
 	{"09a", "round-not-synced", "Ben", "Ben receives Propose green from outside", 0},
 	{"12a", "no-sync", "V1", "V1 receives Propose pink from V3", 406}, // the prevote that it forgets

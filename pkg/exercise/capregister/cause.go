@@ -3,6 +3,7 @@ package capregister
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/check"
@@ -114,6 +115,7 @@ type audit struct {
 	issued     map[Version]bool   // without their values
 	cause      sim.Event
 	flaw       string
+	symptom    string // the flaw without its values
 }
 
 func auditUntil(s *play.Stage, end time.Duration) *audit {
@@ -138,7 +140,7 @@ func (a *audit) of(op uint64) *progress {
 }
 
 func (a *audit) note(e sim.Event, format string, args ...any) {
-	a.cause, a.flaw = e, fmt.Sprintf(format, args...)
+	a.cause, a.flaw, a.symptom = e, fmt.Sprintf(format, args...), strings.ReplaceAll(format, "%d", "N")
 }
 
 func (a *audit) received(e sim.Event) {
@@ -221,6 +223,7 @@ func staleRead(s *play.Stage, o sim.Operation) *play.Problem {
 	if a.flaw == "" || slices.ContainsFunc(s.Events(), foreign) {
 		return p.Blame(o.Client, choiceStep(s, o))
 	}
+	p.Kind = a.symptom
 	p.Message = fmt.Sprintf("%s %s, and a read at %s returned the stale value %v.", names[a.cause.Node], a.flaw, names[o.Client], o.Output)
 	return p.Blame(a.cause.Node, a.cause.Step)
 }

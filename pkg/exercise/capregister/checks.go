@@ -19,11 +19,13 @@ var repertoire = play.Repertoire{
 		Link:   sim.Link{Latency: sim.Uniform(5*ms, 15*ms)},
 		Budget: sim.Budget{Events: 200_000},
 	},
-	Runs: 12,
+	Runs:   12,
+	Rules:  rules,
+	Varied: true,
 	Scenarios: []play.Scenario{
 		{Name: "cp-calm", Points: 10, Play: calm, Expect: "On a network without faults, every request is answered within 0.5 s, and a read returns the latest write."},
 		{Name: "cp-order", Points: 20, Play: order, Expect: "Every request is answered, and the history is linearizable, although operations overlap and some messages take half a second."},
-		{Name: "cp-cut", Points: 15, Play: cut, Expect: "During a partition, the side with a majority answers every request within 1 s; the history of all requests is linearizable."},
+		{Name: "cp-cut", Points: 15, Play: cut, Expect: "During a partition, the side with a majority answers every request within 1 s, and the other side does so once it has healed."},
 		{Name: "cp-loss", Points: 15, Play: loss, Expect: "Every request is answered, and the history is linearizable, although messages are lost and duplicated. When tested on its own, a CP server completes both phases correctly, and retransmits at least twice per second, however busy it is."},
 		{Name: "ap-always", Points: 15, Play: always, Expect: "Every request is answered within 0.1 s, even during a partition."},
 		{Name: "ap-heal", Points: 15, Play: heal, Expect: "Two seconds after the partition heals, all servers return the same value, which some client has written. When tested on its own, an AP server keeps the newest version, and keeps passing it on."},
@@ -44,11 +46,8 @@ func ask(s *play.Stage, server sim.ID, at time.Duration, write bool) {
 
 func anyServer(s *play.Stage) sim.ID { return sim.ID(s.Rand.IntN(Servers)) }
 
-func shuffled(s *play.Stage) (ids []sim.ID) {
-	for _, i := range s.Rand.Perm(Servers) {
-		ids = append(ids, sim.ID(i))
-	}
-	return ids
+func shuffled(s *play.Stage) []sim.ID {
+	return slices.Insert(s.Others(), s.Rand.IntN(Servers), s.Student)
 }
 
 // divide partitions few servers from the others for a time.
@@ -68,21 +67,32 @@ func alternate(s *play.Stage, n int, from, every time.Duration) {
 	}
 }
 
+// serve lets servers of a role handle the requests, and runs a little longer than the last may take.
+func serve(s *play.Stage, role string, bound time.Duration) []sim.Operation {
+	s.Open(nil, func(sim.ID) string { return role })
+	s.Run(s.Config.Requests[len(s.Config.Requests)-1].At + bound + ms)
+	return History(s.World)
+}
+
+// answerWithin expects CP servers to answer every request within the bound.
+func answerWithin(s *play.Stage, bound time.Duration) *play.Problem {
+	return overdue(s, serve(s, "CP", bound), func(sim.Operation) time.Duration { return bound })
+}
+
 func calm(s *play.Stage) *play.Problem {
 	alternate(s, 10, 0, 600*ms)
-	return linearizable(s, 500*ms, never)
+	return answerWithin(s, 500*ms)
 }
 
 func order(s *play.Stage) *play.Problem {
-	scenes := []func(players){missed, unfinished, few, overtaken, together, behind, stale, half, setback}
-	perform(s, scenes...)
-	return linearizable(s, length, never, scenes...)
+	perform(s, missed, unfinished, few, overtaken, together, behind, stale, half, setback)
+	return answerWithin(s, length)
 }
 
 // cut sends requests to both sides of a partition, one at a time. The smaller side
-// need not answer.
+// need not answer until it heals.
 func cut(s *play.Stage) *play.Problem {
-	const from, to = 400 * ms, 2000 * ms
+	from, to := 400*ms, s.Between(1600*ms, 5*time.Second).Round(ms)
 	s.Config.Link = delay(quick)
 	small, large := divide(s, 2, from, to)
 	ask(s, small[0], 0, true)
@@ -93,27 +103,28 @@ func cut(s *play.Stage) *play.Problem {
 		ask(s, large[(i+1)%3], at+100*ms, false)
 		ask(s, small[i%2], at+200*ms, false)
 	}
-	ask(s, small[1], 2600*ms, true)
-	ask(s, small[0], 2900*ms, false)
-	ask(s, large[0], 3100*ms, false)
-	return linearizable(s, time.Second, func(o sim.Operation) bool {
-		return slices.Contains(small, o.Client) && o.Invoked >= from && o.Invoked < to
+	ask(s, small[1], to+600*ms, true)
+	ask(s, small[0], to+900*ms, false)
+	ask(s, large[0], to+1100*ms, false)
+	return overdue(s, serve(s, "CP", time.Second), func(o sim.Operation) time.Duration {
+		if slices.Contains(small, o.Client) && from <= o.Invoked && o.Invoked < to {
+			return to - o.Invoked + time.Second
+		}
+		return time.Second
 	})
 }
 
 // loss performs some scenes, and then one operation after the other.
 func loss(s *play.Stage) *play.Problem {
-	scenes := []func(players){echo, missed, behind}
-	end := perform(s, scenes...)
+	end := perform(s, echo, missed, behind)
 	link := delay(quick)
 	link.Loss, link.Duplicate = 0.3, 0.5
 	s.AddFaults(sim.SetLink(end, everybody, everybody, link))
 	alternate(s, 8, end+100*ms, 1500*ms)
-	linearizable(s, 5*time.Second, never, scenes...)
+	s.Report(answerWithin(s, 5*time.Second))
+	s.ApplyRules()
 	return converse(s, "CP", (*conversation).cp)
 }
-
-const atOnce = 100 * ms // is how soon an AP server has to answer
 
 func always(s *play.Stage) *play.Problem {
 	const n, step = 30, 2500 * ms / 30
@@ -121,15 +132,17 @@ func always(s *play.Stage) *play.Problem {
 	for i := range time.Duration(n) {
 		ask(s, anyServer(s), i*step+s.Between(0, step), s.Rand.Bool(0.5))
 	}
-	answered(s, "AP", atOnce, never)
-	return s.Problem
+	serve(s, "AP", atOnce)
+	return nil
 }
 
 // heal has both sides write equally often, so that their version numbers tie.
 // Long after the partition heals, all servers are read.
 func heal(s *play.Stage) *play.Problem {
-	const calm = 4000 * ms
-	small, large := divide(s, 1+s.Rand.IntN(2), 200*ms, 2000*ms)
+	healed := s.Between(1400*ms, 2600*ms)
+	calm := healed + 2*time.Second
+	s.Stagger(200 * ms)
+	small, large := divide(s, 1+s.Rand.IntN(2), 200*ms, healed)
 	for i := range 3 {
 		at := time.Duration(300+500*i) * ms
 		ask(s, small[0], at, true)
@@ -139,7 +152,8 @@ func heal(s *play.Stage) *play.Problem {
 	for id := range sim.ID(Servers) {
 		ask(s, id, calm+time.Duration(id)*10*ms, false)
 	}
-	list := answered(s, "AP", atOnce, never)
+	list := serve(s, "AP", atOnce)
+	s.ApplyRules()
 	if !s.Failed() && !check.Eventual(0, list, calm).Passed() {
 		s.Report(diverged(s, list[len(list)-Servers:]))
 	}
@@ -154,12 +168,7 @@ func last(s *play.Stage) *play.Problem {
 	for i := range 30 {
 		ask(s, anyServer(s), time.Duration(i)*40*ms, s.Rand.Bool(0.5))
 	}
-	list := answered(s, "AP", atOnce, never)
-	if v := check.Causal(0, list); !s.Failed() && !v.Passed() {
-		o := list[v.Offending]
-		p := play.Wrong(o.Returned, "back", "%s answered a read with %v after it had learned of a later write.", names[o.Client], o.Output)
-		s.Report(p.Blame(o.Client, lastUpdate(s, o)))
-	}
+	list := serve(s, "AP", atOnce)
 	heard := slices.ContainsFunc(list, func(o sim.Operation) bool {
 		write, ok := source(list, o)
 		return ok && write.Client != o.Client
@@ -168,5 +177,6 @@ func last(s *play.Stage) *play.Problem {
 		p := play.Wrong(s.Now(), "deaf", "No server ever returned a value that was written at another one, although there was no partition.")
 		s.Report(p.Blame(lastWrite(s)))
 	}
+	s.ApplyRules()
 	return converse(s, "AP", (*conversation).lateStore)
 }

@@ -208,7 +208,10 @@ func (c *conversation) ap() {
 		got := read()
 		c.require(got == c.held.Value, notNewest, describe(c.held), got)
 		if i%10 == 9 {
-			c.Run(c.Between(0, 6*time.Second))
+			c.Run(c.Between(0, 5*time.Second))
+			if i == 9 && c.large() { // an outage has no limit
+				c.Run(30 * time.Second)
+			}
 			c.Said()
 			c.idle = true
 			c.awaitOffers(c.Now(), quiet(), has, quiet, "")

@@ -8,9 +8,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// patience is how soon a CP server must retransmit.
-const patience = 500 * ms
-
 // request is what a CP server has been told of an operation, and has said of it.
 type request struct {
 	Put

@@ -1,0 +1,3 @@
+- check: cp-cut
+  text: "env.SetTimer(\"retry\", 100*ms)"
+  before: ""
