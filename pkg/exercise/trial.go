@@ -64,6 +64,9 @@ func NewTrial(c sim.Config, nodes Nodes, role func(sim.ID) string) *Trial {
 	return t
 }
 
+// Role returns the name of the role that a process plays.
+func (t *Trial) Role(id sim.ID) string { return t.roles[id] }
+
 // follow shows the latest event to the debugger. As a condition, it never holds.
 func (t *Trial) follow(*sim.World) bool {
 	if t.follower != nil {

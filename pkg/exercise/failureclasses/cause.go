@@ -8,6 +8,12 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
+func (c *company) name(id sim.ID) string { return c.Trace().Name(id) }
+
+func (c *company) describe(d delivery) string {
+	return fmt.Sprintf("broadcast %d of %s", d.Number, c.name(d.Origin))
+}
+
 // dataOf returns the fields that all messages and outputs of a broadcast share.
 func dataOf(value any) (Data, bool) {
 	switch m := value.(type) {
@@ -77,12 +83,16 @@ func (c *company) voters(id sim.ID, step uint64, message any) int {
 
 // undelivered explains why a process has not delivered a broadcast that another has made or delivered.
 func (c *company) undelivered(d delivery, id sim.ID, kind string) *play.Problem {
-	what, reason := fmt.Sprintf("broadcast %d of %s", d.Number, c.name(d.Origin)), "although its origin is correct"
+	what, reason := c.describe(d), "although its origin is correct"
 	if d.step != play.LastStep {
 		reason = fmt.Sprintf("although %s did", c.name(d.by))
 	}
 	p := play.Wrong(d.at+due, kind, "%s never delivered %s, %s.", c.name(id), what, reason)
 	if c.Nodes["Traitor"] != nil && d.step != play.LastStep && c.voters(d.by, d.step, Ready(d.Data)) <= 2*len(c.faulty) {
+		p.Kind = "few"
+		if c.voters(d.by, d.step, Ready(d.Data)) == 0 {
+			p.Kind = "unconfirmed"
+		}
 		return p.Blame(d.by, d.step) // that delivery came too early
 	}
 	for _, e := range c.history(d, sim.EventSend) {

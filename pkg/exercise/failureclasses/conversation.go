@@ -29,6 +29,7 @@ func foreign(e sim.Event) bool {
 
 // converse tests one node alone, if the run so far has passed.
 func converse(s *play.Stage, role string, talk func(conversation)) *play.Problem {
+	s.ApplyRules()
 	return s.ThenAlone(role, foreign, func(d *play.Dialogue) {
 		talk(conversation{d, map[any]sim.Group{}})
 	})
