@@ -2,6 +2,7 @@ package generals
 
 import (
 	"fmt"
+	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -10,38 +11,19 @@ import (
 // This file explains a lost night. Only decisions are judged, but the cause is usually the first
 // departure from the rules in the notebook.
 
-var outcomes = map[[2]bool]string{
-	both: "both generals attacked", {true, false}: "general A attacked alone",
-	{false, true}: "general B attacked alone", {}: "both generals stayed",
-}
-
-// reason returns a clause that says why both generals had to attack, or to stay.
-func (n night) reason(attack bool) string {
-	switch {
-	case !attack:
-		return map[[2]bool]string{{true, false}: "B did not want to", {false, true}: "A did not want to", {}: "neither wanted to"}[n.wants]
-	case len(n.caught[0])+len(n.caught[1]) == 0:
-		return "both wanted to attack and no messenger was caught"
-	}
-	return fmt.Sprint("both wanted to attack and no messenger was caught after round ", max(len(n.caught[0]), len(n.caught[1])))
-}
-
 // attacks reports whether a general attacks by the notebook's rules.
 func (n night) attacks(general int) bool {
 	return n.wants == both && n.caught.level(general, Rounds) >= n.key
 }
 
-// fail reports a problem with the night that was played last, and adds its cause.
-func (n night) fail(s *play.Stage, kind, sentence string) {
-	if s.Failed() {
-		return
-	}
-	e, detail := n.departure(s.Events())
-	s.Report(play.Wrong(dawn, kind, "%s%s", sentence, detail).Blame(e.Node, e.Step))
+// explain makes a problem with the night that was played last, and adds its cause.
+func (n night) explain(s *play.Stage, kind, format string, args ...any) *play.Problem {
+	e, detail := n.departure(s.Events(), dusk(s))
+	return play.Wrong(dawn(s), kind, "%s%s", fmt.Sprintf(format, args...), detail).Blame(e.Node, e.Step)
 }
 
 // departure returns the first event that departs from the rules, and any sentence about it after a space.
-func (n night) departure(events []sim.Event) (sim.Event, string) {
+func (n night) departure(events []sim.Event, begin time.Duration) (sim.Event, string) {
 	roundOf := func(e sim.Event) int { return 1 + int((e.At-begin)/Round) }
 	reported := map[[2]int]bool{}
 	for _, e := range events {
