@@ -60,7 +60,7 @@ func playRounds(s *play.Stage, lies *bft.Liar, crashes bool) {
 // open begins the round, and posts what the others say in it.
 func (c *conversation) open() {
 	round, liar := c.round, c.Others[0]
-	c.began = len(c.Events())
+	c.began += len(c.EventsFrom(c.began))
 	c.begin(round)
 	p := Propose{Round: round, Value: cmp.Or(c.settled, []string{"pink", wish}[c.Rand.IntN(2)])}
 	if Proposer(round) == c.Me {
