@@ -2,6 +2,7 @@ package exercise
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"sort"
 	"strconv"
@@ -13,40 +14,54 @@ import (
 )
 
 // lostWrite returns a sentence about the crash that has caused a failure by losing a write of
-// the submission, after a space. Correct code also loses writes, so it repeats the run on disks
-// that lose nothing. If the failure remains, the sentence is empty. Otherwise, it describes the
-// latest crash from which the disks must lose nothing for the failure to go away.
+// the submission, after a space. Correct code also loses writes, so it repeats the run with one
+// process's disk losing nothing. If the failure remains for each process, the sentence is empty.
+// Otherwise, it describes the latest crash from which that disk must lose nothing.
 func (p *replay) lostWrite(c Check, s Submission, seed uint64, o Outcome) string {
 	trial := p.failedTrial(o)
 	if trial < 0 {
 		return ""
 	}
-	losses := slices.DeleteFunc(slices.Clone(p.logs[trial].Losses), func(l lines.Loss) bool {
-		return l.At > o.At || p.nodes[trial][sim.ID(l.Process)] == nil
-	})
 	remains := func(loss lines.Loss) bool {
-		spared := sparing(trial, loss.Number)
+		spared := sparing(trial, loss)
 		spared.floodAt = p.floodAt
 		other := spared.run(c, s, seed)
 		isLater := spared.failedTrial(other) > trial || other.At > o.At
 		return !other.Passed && (!isLater || other.Symptom == o.Symptom)
 	}
-	if len(losses) == 0 || remains(losses[0]) {
-		return ""
+	for _, id := range suspects(p.nodes[trial], o.Cause) {
+		losses := slices.DeleteFunc(slices.Clone(p.logs[trial].Losses), func(l lines.Loss) bool {
+			return l.At > o.At || sim.ID(l.Process) != id
+		})
+		if len(losses) == 0 || remains(losses[0]) {
+			continue
+		}
+		loss := losses[sort.Search(len(losses)-1, func(i int) bool { return remains(losses[i+1]) })]
+		return fmt.Sprintf(" When %s crashed at %v, it %s.", o.Trace.Names[id], loss.At.Round(time.Microsecond), describeLoss(loss))
 	}
-	loss := losses[sort.Search(len(losses)-1, func(i int) bool { return remains(losses[i+1]) })]
-	return fmt.Sprintf(" When %s crashed at %v, it %s.", o.Trace.Names[loss.Process], loss.At.Round(time.Microsecond), describeLoss(loss))
+	return ""
 }
 
-// sparing returns a replay in which no write is lost from one crash of one trial on.
-func sparing(trial, crash int) *replay {
+// suspects returns the submission's processes, the one at fault first. Sparing another one
+// changes the run too, and may end the failure by chance.
+func suspects[N any](nodes map[sim.ID]N, cause *Cause) []sim.ID {
+	ids := slices.Sorted(maps.Keys(nodes))
+	for i, id := range ids {
+		if cause != nil && cause.Process == id {
+			return slices.Concat(ids[i:i+1], ids[:i], ids[i+1:])
+		}
+	}
+	return ids
+}
+
+// sparing returns a replay in which the process of a loss in one trial loses no write from that
+// crash on, and nobody does in later trials.
+func sparing(trial int, loss lines.Loss) *replay {
 	p := &replay{}
 	p.onTrial = func(*Trial) {
-		switch latest := len(p.logs) - 1; {
-		case latest == trial:
-			p.logs[latest].SpareFrom = &crash
-		case latest > trial:
-			p.logs[latest].SpareFrom = new(0)
+		latest := len(p.logs) - 1
+		p.logs[latest].Spared = func(process, number int) bool {
+			return latest > trial || latest == trial && process == loss.Process && number >= loss.Number
 		}
 	}
 	return p

@@ -21,6 +21,7 @@ func (w writer) Receive(env sim.Env, _ sim.ID, message any) { w.write(env.Disk()
 // effects, or after the event if that is 0. The check fails unless the disk is intact in the end.
 func crashWriter(write func(sim.Disk, int), effects int, intact func(sim.Stored) bool) string {
 	crashes := func(s *play.Stage) *play.Problem {
+		s.Student = 0
 		s.Talk("Writer", &play.Cast{})
 		s.Run(time.Millisecond)
 		for n := 1; n <= 3; n++ {
@@ -66,5 +67,28 @@ func TestALostWriteIsNamedOnlyIfItCausesTheFailure(t *testing.T) {
 		if want := "It failed." + c.want; c.got != want {
 			t.Errorf("%s: got %q, want %q", name, c.got, want)
 		}
+	}
+}
+
+// Sparing the later crash, of another process, would also end this failure.
+func TestTheProcessAtFaultIsTheFirstSuspect(t *testing.T) {
+	crashes := func(s *play.Stage) *play.Problem {
+		s.Open(nil, func(sim.ID) string { return "Writer" })
+		s.Run(time.Millisecond)
+		for _, id := range []sim.ID{1, 0} {
+			s.Request(id, add{1})
+			s.Run(9 * time.Millisecond)
+			s.Apply(sim.Fault{Kind: sim.FaultCrash, Node: id, Kept: new(0)})
+		}
+		if s.Disk(0).Get("a", new(int)) || s.Disk(1).Get("a", new(int)) {
+			return nil
+		}
+		return play.Wrong(s.Now(), "damaged", "It failed.").Blame(1, play.LastStep)
+	}
+	c := play.Repertoire{Config: sim.Config{Nodes: 2}, Runs: 1, Scenarios: []play.Scenario{{Play: crashes}}}.Checks()[0]
+	nodes := exercise.Nodes{"Writer": func() sim.Node { return writer{write: func(disk sim.Disk, n int) { disk.Put("a", n) }} }}
+	got := c.Judge(exercise.Submission{Nodes: nodes}, exercise.Options{}).Happened
+	if want := `It failed. When n1 crashed at 10ms, it lost a write to "a" that was not yet synced.`; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }

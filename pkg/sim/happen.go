@@ -98,7 +98,7 @@ func (w *World) crash(p *process, kept *int) {
 	w.record(Event{Kind: EventCrash, Node: p.id})
 	more, undone := p.rarely(), 0
 	switch {
-	case w.log.Spares():
+	case w.log.Spares(int(p.id)):
 		more.disk.sync(more.disk.written())
 	case kept != nil:
 		undone = more.disk.cut(min(*kept, more.disk.made(w.now)))

@@ -49,7 +49,7 @@ func doLogged(p *process, e effect) {
 
 // mayWrite is effect for a change of a key or a log.
 func (p *process) mayWrite(method, name string) bool {
-	may := p.effect(method) || p.is(severed) && p.w.log.Spares()
+	may := p.effect(method) || p.is(severed) && p.w.log.Spares(int(p.id))
 	if !may && p.w.log != nil {
 		p.w.log.Wrote(int(p.id), name, true)
 	}

@@ -20,9 +20,9 @@ type Log struct {
 	Causes map[int]Place
 	// Losses are the crashes that have lost a write, in order.
 	Losses []Loss
-	// SpareFrom is the Number of the first crash that loses no write, or nil. From that crash on,
-	// a disk keeps even the writes that come after the crash in the interrupted event.
-	SpareFrom *int
+	// Spared chooses the crashes that lose no write, by their process and their Number. It may be nil.
+	// The disk then keeps even the writes that come after the crash in the interrupted event.
+	Spared func(process, number int) bool
 
 	handler *Handler
 	event   int             // that has called the latest handler
@@ -122,8 +122,10 @@ func (l *Log) Wrote(process int, name string, prevented bool) {
 	to[process] = append(to[process], Write{l.Here(), name, l.event})
 }
 
-// Spares reports whether the next crash must lose no write. The log may be nil.
-func (l *Log) Spares() bool { return l != nil && l.SpareFrom != nil && l.crashes >= *l.SpareFrom }
+// Spares reports whether the next crash must lose no write if it is this process's. The log may be nil.
+func (l *Log) Spares(process int) bool {
+	return l != nil && l.Spared != nil && l.Spared(process, l.crashes)
+}
 
 // Crashed notes a crash that has undone a number of the process's latest writes.
 func (l *Log) Crashed(process, event int, at time.Duration, undone int) {
