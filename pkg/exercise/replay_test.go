@@ -50,6 +50,7 @@ func addAndBlame(t *testing.T, cause any, numbers []int) (check.Result, *cluster
 	t.Setenv("GONB_PIPE", "set by a kernel")
 	e := &exercise.Exercise{Roles: []string{"Adder"}, Checks: play.Repertoire{Config: sim.Config{Nodes: 2}, Runs: 3, Scenarios: []play.Scenario{{Name: "sum", Play: func(s *play.Stage) *play.Problem {
 		for _, list := range [][]int{{99}, numbers} {
+			s.Student = 0
 			s.Talk("Adder", &play.Cast{})
 			for _, n := range list {
 				if n < 0 {

@@ -19,9 +19,8 @@ var repertoire = play.Repertoire{
 		Link:   sim.Link{Latency: sim.Uniform(5*ms, 15*ms)},
 		Budget: sim.Budget{Events: 200_000},
 	},
-	Runs:   12,
-	Rules:  rules,
-	Varied: true,
+	Runs:  12,
+	Rules: rules,
 	Scenarios: []play.Scenario{
 		{Name: "cp-calm", Points: 10, Play: calm, Expect: "On a network without faults, every request is answered within 0.5 s, and a read returns the latest write."},
 		{Name: "cp-order", Points: 20, Play: order, Expect: "Every request is answered, and the history is linearizable, although operations overlap and some messages take half a second."},

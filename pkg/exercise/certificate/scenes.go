@@ -21,7 +21,6 @@ const (
 var repertoire = play.Repertoire{
 	Config: sim.Config{Nodes: Replicas, Names: []string{"R0", "R1", "R2", "R3"}, Link: sim.Link{Latency: sim.Constant(10 * ms)}, Budget: sim.Budget{Events: 50_000}},
 	Runs:   12,
-	Varied: true,
 	Rules:  rules,
 	Scenarios: []play.Scenario{
 		{Name: "agree", Points: 20, Play: agree, Expect: "A replica accepts the primary's first proposal, sends Commit after three matching Prepares, and decides exactly once, after three matching Commits."},

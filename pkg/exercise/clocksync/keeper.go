@@ -23,7 +23,6 @@ var (
 var repertoire = play.Repertoire{
 	Config: sim.Config{Nodes: 1 + keepers, Names: []string{"server", "Ann", "Ben"}, Budget: sim.Budget{Events: 200_000}},
 	Runs:   20,
-	Varied: true,
 	Rules:  rules,
 	Scenarios: []play.Scenario{
 		{Name: "close", Points: 20, Play: drifts, Expect: "From 10 s on, a drifting clock is never more than 5 ms off."},

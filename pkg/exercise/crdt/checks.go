@@ -30,9 +30,8 @@ var repertoire = play.Repertoire{
 		Nodes: replicas, Names: []string{"Ann", "Ben", "Cleo"},
 		Link: sim.Link{Latency: sim.Uniform(5*ms, 50*ms)}, Budget: sim.Budget{Events: 100_000},
 	},
-	Runs:   20,
-	Varied: true,
-	Rules:  rules,
+	Runs:  20,
+	Rules: rules,
 	Scenarios: []play.Scenario{
 		{Name: "alone", Points: 10, Play: alone, Expect: "An isolated replica shows each of its own changes immediately."},
 		{Name: "spread", Points: 20, Play: spread, Expect: "Changes are sent within half a second, and shown when they arrive. Two seconds after the last change, all three replicas show the correct list."},

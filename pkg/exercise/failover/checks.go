@@ -20,9 +20,8 @@ var repertoire = play.Repertoire{
 		Disk:   sim.DiskLaw{Torn: 1},
 		Budget: sim.Budget{Events: 50_000},
 	},
-	Runs:   12,
-	Rules:  rules,
-	Varied: true,
+	Runs:  12,
+	Rules: rules,
 	Scenarios: []play.Scenario{
 		{Name: "calm", Points: 10, Play: inTurn(scripted(calm), large("steady", crowded)), Expect: "Without faults, every update and query gets the right answer in time, even while more requests keep coming."},
 		{Name: "every-backup", Points: 20, Play: some(scripted(everyBackup), scripted(silence)), Expect: "Every update that was confirmed or shown to a client is in the log of every member of the view, whichever of them becomes the primary."},

@@ -25,8 +25,7 @@ var repertoire = play.Repertoire{
 		Link:   sim.Link{Latency: sim.Uniform(fastest, slowest)},
 		Budget: sim.Budget{Events: 2_000_000},
 	},
-	Rules:  rules,
-	Varied: true,
+	Rules: rules,
 	Scenarios: []play.Scenario{
 		{Name: "crash", Points: 25, Play: crashes, Expect: "Every server suspects a crashed server within 2 seconds, and none suspects a live one."},
 		{Name: "loss", Points: 15, Play: losses, Expect: "Although one message in ten is lost, no live server is suspected, and a crash is still detected within 2 seconds."},

@@ -44,7 +44,7 @@ func judgeEvidence(a *bft.Act, e Evidence) *play.Problem {
 // findUnpunished gives a validator 1 ms to report an offence. A crash erases the votes that it holds.
 func findUnpunished(s *play.Stage) *play.Problem {
 	var held []Vote
-	for _, e := range bft.Events(s) {
+	for _, e := range s.Events() {
 		if e.Node == s.Student && e.Kind == sim.EventCrash {
 			held = nil
 		}

@@ -16,7 +16,6 @@ import (
 var repertoire = play.Repertoire{
 	Config: sim.Config{Nodes: Validators, Names: []string{"V0", "V1", "V2", "V3"}, Disk: sim.DiskLaw{Torn: 1}, Budget: sim.Budget{Events: 50_000}},
 	Runs:   12,
-	Varied: true,
 	Rules:  rules,
 	Scenarios: []play.Scenario{
 		{Name: "convict", Points: 15, Play: convicts, Expect: "A validator outputs evidence against every validator whose slashable votes it has received, and against no other."},

@@ -14,7 +14,6 @@ var repertoire = play.Repertoire{
 	Config: sim.Config{Nodes: 2, Names: []string{"A", "B"}, Budget: sim.Budget{Events: 5000}},
 	Runs:   6,
 	Rules:  rules,
-	Varied: true,
 	Scenarios: []play.Scenario{
 		{Name: "calm", Points: 20, Play: scene(calm), Expect: "When no messenger is caught, the generals attack if both want to, whatever the key is, and stay if neither wants to."},
 		{Name: "late-start", Points: 15, Play: scene(lateStart), Expect: "If messengers are caught only in the first rounds, both generals still attack, provided that enough rounds remain for their levels to reach the key."},

@@ -22,9 +22,8 @@ var repertoire = play.Repertoire{
 		Clock:  sim.Clock{OffsetUpTo: time.Second, RateUpTo: 100 * sim.PPM},
 		Budget: sim.Budget{Events: 20_000},
 	},
-	Runs:   20,
-	Rules:  rules,
-	Varied: true,
+	Runs:  20,
+	Rules: rules,
 	Scenarios: []play.Scenario{
 		{Name: "alone", Points: 15, Play: alone, Expect: "On one process, every event has a larger stamp than the previous one."},
 		{Name: "chain", Points: 20, Play: chain, Expect: "Stamps increase along a chain of messages, whatever the physical clocks show."},

@@ -11,7 +11,8 @@ import (
 
 var repertoire = play.Repertoire{
 	Config: sim.Config{Nodes: 4, Budget: sim.Budget{Events: 20_000}},
-	Runs:   12, Rules: rules, Varied: true,
+	Runs:   12,
+	Rules:  rules,
 	Scenarios: []play.Scenario{
 		{Name: "follow", Points: 10, Play: scripted(follow), Expect: "Among valid chains of equally difficult blocks, the client follows the longest, and keeps its own in a tie."},
 		{Name: "work", Points: 20, Play: scripted(work), Expect: "The client follows the chain with the most work, whatever its length."},

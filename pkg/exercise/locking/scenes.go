@@ -20,7 +20,6 @@ const (
 var repertoire = play.Repertoire{
 	Config: sim.Config{Nodes: Validators, Names: []string{"V0", "V1", "V2", "V3"}, Link: sim.Link{Latency: sim.Constant(ms)}, Disk: sim.DiskLaw{Torn: 1}, Budget: sim.Budget{Events: 50_000}},
 	Runs:   12,
-	Varied: true,
 	Rules:  rules,
 	Scenarios: []play.Scenario{
 		{Name: "prevote", Points: 10, Play: prevotes, Expect: "A validator immediately prevotes the proposal from the round's proposer, and prevotes only once per round."},

@@ -36,7 +36,8 @@ var repertoire = play.Repertoire{
 		Nodes: miners, Names: names, Graph: sim.Graph{Kind: sim.Grid, Size: width},
 		Link: sim.Link{Latency: sim.Uniform(hop/2, hop)}, Budget: sim.Budget{Events: 100_000},
 	},
-	Runs: 12, Rules: rules, Varied: true,
+	Runs:  12,
+	Rules: rules,
 	Scenarios: []play.Scenario{
 		{Name: "grow", Points: 20, Play: task{blocks: 10, gap: 4 * time.Second, steady: true}.play,
 			Expect: "If blocks spread faster than they are found, each block extends the previous one, and all miners have the same chain."},

@@ -56,9 +56,6 @@ type Repertoire struct {
 	Runs      int        // of each check
 	Scenarios []Scenario // in the order of the steps
 	Rules     []Rule
-	// Varied draws Stage.Student from the seed. It also makes both ends of a range common, in
-	// Stage.Between and in a uniform latency of Stage.Config.
-	Varied bool
 }
 
 // Checks are the scenarios as an exercise's checks.
@@ -80,9 +77,7 @@ func (r Repertoire) perform(i int, rules []Rule, seed uint64, nodes exercise.Nod
 	s := &Stage{Config: r.Config, Rand: sim.NewRand(seed<<8 | uint64(i)), Nodes: exercise.Nodes{}, rules: rules}
 	maps.Copy(s.Nodes, nodes)
 	s.Config.Seed, s.Config.Record = seed, sim.Everything
-	if r.Varied {
-		s.vary()
-	}
+	s.Student = sim.ID(seed % uint64(s.Config.Nodes))
 	s.Problem = r.Scenarios[i].Play(s)
 	s.ApplyRules()
 	if broken := s.Trial.Broken(); broken != nil {

@@ -31,6 +31,7 @@ var nodes = exercise.Nodes{"Echo": func() sim.Node { return echo{} }}
 func on(t *testing.T, cast *Cast, play func(*Stage) *Problem) exercise.Outcome {
 	t.Helper()
 	r := Repertoire{Config: sim.Config{Nodes: 2}, Runs: 1, Scenarios: []Scenario{{Name: "test", Points: 1, Play: func(s *Stage) *Problem {
+		s.Student = 0
 		s.Open(cast, func(id sim.ID) string { return []string{"Echo", ""}[id] })
 		return play(s)
 	}}}}

@@ -2,6 +2,7 @@ package play
 
 import (
 	"fmt"
+	"reflect"
 	"slices"
 )
 
@@ -43,10 +44,25 @@ func (s *Stage) ApplyRules() {
 	if s.Trial.Broken() != nil {
 		return
 	}
+	s.readings = map[reflect.Type]any{}
+	defer func() { s.readings = nil }()
 	for _, rule := range s.rules {
 		if p := rule.Watch(s); p != nil && (s.Problem == nil || p.At < s.Problem.At) {
 			p.expected = rule.Says
 			s.Problem = p
 		}
 	}
+}
+
+// Once returns what read finds in the run so far. The rules of a check share one result
+// of each type, so they must not change it.
+func Once[T any](s *Stage, read func(*Stage) T) T {
+	if known, ok := s.readings[reflect.TypeFor[T]()]; ok {
+		return known.(T)
+	}
+	result := read(s)
+	if s.readings != nil {
+		s.readings[reflect.TypeFor[T]()] = result
+	}
+	return result
 }

@@ -12,6 +12,7 @@ import (
 func TestRulesApplyFromTheirStepUntilTheyAreReplaced(t *testing.T) {
 	greets := func(name string, n int) Scenario {
 		return Scenario{Name: name, Expect: "It answers.", Play: func(s *Stage) *Problem {
+			s.Student = 0
 			s.Talk("Echo", &Cast{})
 			s.Ask(1, greeting{n})
 			if n == 100 {
@@ -48,23 +49,44 @@ func TestRulesApplyFromTheirStepUntilTheyAreReplaced(t *testing.T) {
 	}
 }
 
-func TestOnlyAVariedStageDrawsIDsAndExtremes(t *testing.T) {
-	for varied, want := range map[bool][2]int{false: {1, 0}, true: {3, 2}} {
-		ids, ends := map[sim.ID]bool{}, map[time.Duration]bool{}
-		scene := func(s *Stage) *Problem {
-			s.Talk("Echo", &Cast{})
-			s.Expect(s.Others()[0], greeting{1}, greeting{2}, "", "2 follows 1")
-			ids[s.Student] = true
-			if d := s.Between(0, time.Hour); d%time.Hour == 0 {
-				ends[d] = true
-			}
-			return s.Problem
+func TestAStageDrawsIDsAndExtremes(t *testing.T) {
+	ids, ends := map[sim.ID]bool{}, map[time.Duration]bool{}
+	scene := func(s *Stage) *Problem {
+		s.Talk("Echo", &Cast{})
+		s.Expect(s.Others()[0], greeting{1}, greeting{2}, "", "2 follows 1")
+		ids[s.Student] = true
+		if d := s.Between(0, time.Hour); d%time.Hour == 0 {
+			ends[d] = true
 		}
-		r := Repertoire{Config: sim.Config{Nodes: 3}, Runs: 60, Varied: varied, Scenarios: []Scenario{{Play: scene}}}
-		result := r.Checks()[0].Judge(exercise.Submission{Nodes: nodes}, exercise.Options{})
-		if !result.Passed || [2]int{len(ids), len(ends)} != want {
-			t.Errorf("varied %t: the IDs are %v, and the ends %v. %s", varied, ids, ends, result.Message)
-		}
+		return s.Problem
+	}
+	r := Repertoire{Config: sim.Config{Nodes: 3}, Runs: 60, Scenarios: []Scenario{{Play: scene}}}
+	result := r.Checks()[0].Judge(exercise.Submission{Nodes: nodes}, exercise.Options{})
+	if !result.Passed || len(ids) != 3 || len(ends) != 2 {
+		t.Errorf("the IDs are %v, and the ends %v. %s", ids, ends, result.Message)
+	}
+}
+
+func TestRulesShareAReadingUntilTheRunGoesOn(t *testing.T) {
+	var read []time.Duration
+	watch := func(s *Stage) *Problem {
+		Once(s, func(s *Stage) int {
+			read = append(read, s.Now())
+			return 0
+		})
+		return nil
+	}
+	scene := func(s *Stage) *Problem {
+		s.Talk("Echo", &Cast{})
+		s.ApplyRules()
+		s.Run(time.Second)
+		return nil
+	}
+	r := Repertoire{Config: sim.Config{Nodes: 3}, Scenarios: []Scenario{{Name: "a", Play: scene}},
+		Rules: []Rule{{From: "a", Watch: watch}, {From: "a", Watch: watch}}}
+	r.Checks()[0].Run(exercise.Submission{Nodes: nodes}, 1, false)
+	if want := []time.Duration{0, time.Second}; !slices.Equal(read, want) {
+		t.Errorf("the run was read at %v, want %v", read, want)
 	}
 }
 

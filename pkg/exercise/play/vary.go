@@ -8,24 +8,18 @@ import (
 
 // This file draws from the seed what an exercise's text leaves free.
 
-// vary makes the choices of a Varied repertoire. Consecutive seeds give the student every ID.
-func (s *Stage) vary() {
-	s.varied = true
-	s.Student = sim.ID(s.Config.Seed % uint64(s.Config.Nodes))
-}
-
-// withExtremes makes a uniform law of a varied stage give each of its ends one time in eight.
-func (s *Stage) withExtremes(law sim.Law) sim.Law {
-	if !s.varied || law.Kind != sim.LawUniform {
+// withExtremes makes a uniform law give each of its ends one time in eight.
+func withExtremes(law sim.Law) sim.Law {
+	if law.Kind != sim.LawUniform {
 		return law
 	}
 	ends := sim.Empirical(law.A+law.Shift, law.B+law.Shift)
 	return sim.Mixture(sim.Part{Weight: 3, Law: law}, sim.Part{Weight: 1, Law: ends})
 }
 
-// Between is a random time from least to most.
+// Between is a random time from least to most. Both ends are common, as in a uniform latency of Config.
 func (s *Stage) Between(least, most time.Duration) time.Duration {
-	return s.Rand.Duration(s.withExtremes(sim.Uniform(least, most)))
+	return s.Rand.Duration(withExtremes(sim.Uniform(least, most)))
 }
 
 // Stagger starts each server up to most late, so that their timers are out of step. No server

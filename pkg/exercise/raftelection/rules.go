@@ -1,9 +1,6 @@
 package raftelection
 
 import (
-	"sync/atomic"
-
-	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -33,11 +30,7 @@ var rules = []play.Rule{
 // conversation, so the last two rules replace it when five servers run together.
 func (d demand) from(check string) play.Rule {
 	return play.Rule{From: check, Until: "elect", Says: string(d), Watch: func(s *play.Stage) *play.Problem {
-		v := lastVerdict.Load()
-		if v == nil || v.trial != s.Trial {
-			v = judge(s)
-			lastVerdict.Store(v)
-		}
+		v := play.Once(s, judge)
 		if v.broken != d {
 			return nil
 		}
@@ -47,13 +40,9 @@ func (d demand) from(check string) play.Rule {
 
 // verdict is the first violation in a finished conversation, if there is one.
 type verdict struct {
-	trial     *exercise.Trial
 	broken    demand
 	violation *play.Problem
 }
-
-// lastVerdict lets the five demands share one reading of a run.
-var lastVerdict atomic.Pointer[verdict]
 
 // judge has a referee read a conversation. Ignoring a refusal is the same as losing it, so the
 // server passes if it keeps the rules under one assumption about when it does that. Otherwise
@@ -61,7 +50,7 @@ var lastVerdict atomic.Pointer[verdict]
 func judge(s *play.Stage) (v *verdict) {
 	longest := -1
 	for _, roles := range [][]role{nil, {follower}, {leader}, {follower, leader}, {follower, candidate, leader}} {
-		r := referee{Stage: s, ignoresIn: roles, trial: s.Trial}
+		r := referee{Stage: s, ignoresIn: roles}
 		n := r.readAll(s.Events())
 		if r.violation == nil {
 			return &r.verdict

@@ -25,9 +25,8 @@ var repertoire = play.Repertoire{
 		Disk:   sim.DiskLaw{Torn: 1},
 		Budget: sim.Budget{Events: 50_000},
 	},
-	Runs:   12,
-	Varied: true,
-	Rules:  rules,
+	Runs:  12,
+	Rules: rules,
 	Scenarios: []play.Scenario{
 		{Name: "votes", Points: 15, Play: votes, Expect: "A server votes for the first candidate of its current term, and for no other."},
 		{Name: "log", Points: 10, Play: logs, Expect: "A server votes only for candidates whose log is at least as up to date as its own, and never in an old term."},

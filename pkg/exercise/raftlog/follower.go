@@ -22,9 +22,8 @@ var repertoire = play.Repertoire{
 		Disk:   sim.DiskLaw{Torn: 1},
 		Budget: sim.Budget{Events: 50_000},
 	},
-	Runs:   12,
-	Varied: true,
-	Rules:  rules,
+	Runs:  12,
+	Rules: rules,
 	Scenarios: []play.Scenario{
 		{Name: "match", Points: 15, Play: match, Expect: "A follower accepts entries if its log contains the preceding entry with the same term, and refuses them otherwise."},
 		{Name: "conflict", Points: 15, Play: conflict, Expect: "A follower deletes its own entries only where they conflict with the leader's, so an old message deletes nothing."},

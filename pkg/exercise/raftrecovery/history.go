@@ -63,7 +63,7 @@ func (h *history) pay(n int) {
 }
 
 func (h *history) reboot() {
-	reboot(h.Stage)
+	h.Reboot(h.Student)
 	h.rebooted = true
 }
 

@@ -70,7 +70,7 @@ func (f *followers) commit(n int) (applied uint64) {
 func own(s *play.Stage) *play.Problem {
 	f := startCandidate(s)
 	tempt := func() {
-		reboot(s)
+		s.Reboot(s.Student)
 		if f.stood > 0 {
 			s.Ask(s.Others()[0], RequestVote{Term: f.stood, LastIndex: 9, LastTerm: f.stood})
 		}

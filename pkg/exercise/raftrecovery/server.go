@@ -22,9 +22,8 @@ var repertoire = play.Repertoire{
 		Disk:   sim.DiskLaw{Torn: 1},
 		Budget: sim.Budget{Events: 100_000},
 	},
-	Runs:   12,
-	Varied: true,
-	Rules:  rules,
+	Runs:  12,
+	Rules: rules,
 	Scenarios: []play.Scenario{
 		{Name: "promise", Points: 20, Play: promise, Expect: "After a crash, a server still remembers what it has told others: its vote, its term, and the entries that it has confirmed."},
 		{Name: "own", Points: 10, Play: own, Expect: "A leader that crashes still has the entries that it has applied, and remembers the term in which it was the leader."},
@@ -34,14 +33,6 @@ var repertoire = play.Repertoire{
 		{Name: "lagging", Points: 15, Play: lagging, Expect: "A server that has missed 40 commands catches up when it returns: the leader keeps sending its snapshot until the server confirms it."},
 		{Name: "storm", Points: 10, Play: storm, Expect: "Five servers agree on every balance despite lost messages, partitions and crashes, and make progress once the faults have stopped."},
 	},
-}
-
-// reboot restarts the student's server. After a problem no time passes, so the diagram would show
-// a crash without a start.
-func reboot(s *play.Stage) {
-	if s.Problem == nil {
-		s.Reboot(s.Student)
-	}
 }
 
 // crashKeepingWrites crashes the student's server after so many effects, with a disk that loses nothing.

@@ -20,9 +20,8 @@ var repertoire = play.Repertoire{
 		Disk:   sim.DiskLaw{Torn: 1},
 		Budget: sim.Budget{Events: 50_000},
 	},
-	Runs:   12,
-	Varied: true,
-	Rules:  rules,
+	Runs:  12,
+	Rules: rules,
 	Scenarios: []play.Scenario{
 		{Name: "promise", Points: 10, Play: promise, Expect: "An acceptor promises a number that is higher than all its earlier promises, and refuses a lower one."},
 		{Name: "accept", Points: 15, Play: accept, Expect: "An acceptor accepts the number that it has promised, and none below a number that it has promised or accepted. Each later Promise reports the proposal that it accepted most recently."},

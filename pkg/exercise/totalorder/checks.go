@@ -22,9 +22,8 @@ var repertoire = play.Repertoire{
 		Nodes: processes, Names: []string{"S1", "S2", "S3", "S4"},
 		Link: sim.Link{Latency: sim.Uniform(5*ms, 100*ms)}, Budget: sim.Budget{Events: 100_000},
 	},
-	Runs:   12,
-	Varied: true,
-	Rules:  rules,
+	Runs:  12,
+	Rules: rules,
 	Scenarios: []play.Scenario{
 		{Name: "everybody", Points: 20, Play: everybody, Expect: "If one process broadcasts, every process delivers each of its texts exactly once."},
 		{Name: "order", Points: 30, Play: order, Expect: "When all processes broadcast at the same time, they all deliver the texts in the same order."},

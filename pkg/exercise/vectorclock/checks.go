@@ -29,9 +29,8 @@ var repertoire = play.Repertoire{
 		Clock:  sim.Clock{OffsetUpTo: time.Second, RateUpTo: 100 * sim.PPM},
 		Budget: sim.Budget{Events: 20_000},
 	},
-	Runs:   20,
-	Rules:  rules,
-	Varied: true,
+	Runs:  20,
+	Rules: rules,
 	Scenarios: []play.Scenario{
 		{Name: "causes", Points: 30, Play: traffic, Expect: "If one event happened before another, its vector is before the other's."},
 		{Name: "concurrent", Points: 30, Play: traffic, Expect: "If two events are concurrent, neither of their vectors is before the other."},

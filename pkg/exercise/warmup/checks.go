@@ -43,6 +43,7 @@ var repertoire = play.Repertoire{
 // answer lets two scripted clients ping the student's Server. One of them retries a Ping.
 func answer(s *play.Stage) *play.Problem {
 	s.Config.Nodes, s.Config.Names = 3, []string{"server", "Ann", "Ben"}
+	s.Student = ServerID
 	s.Talk("Server", &play.Cast{})
 	clients := s.Others()
 	first, second := 2+s.Rand.IntN(50), 60+s.Rand.IntN(40)

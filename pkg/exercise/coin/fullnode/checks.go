@@ -13,7 +13,8 @@ import (
 
 var repertoire = play.Repertoire{
 	Config: sim.Config{Nodes: 4, Names: []string{"n0", "n1", "n2", "n3"}},
-	Runs:   4, Rules: rules, Varied: true,
+	Runs:   4,
+	Rules:  rules,
 	Scenarios: []play.Scenario{
 		{Name: "pool", Points: 10, Play: scripted(pool), Expect: "The node admits and relays each payment that is valid after those in its pool, within the limit for its sender, and no other."},
 		{Name: "blocks", Points: 15, Play: scripted(blocks), Expect: "The node follows the chain with the most work, relays each new tip, and removes from its pool what that chain rules out."},

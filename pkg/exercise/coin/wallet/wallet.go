@@ -32,7 +32,8 @@ var mistakes []byte
 
 var repertoire = play.Repertoire{
 	Config: sim.Config{Nodes: 4},
-	Runs:   4, Rules: rules, Varied: true,
+	Runs:   4,
+	Rules:  rules,
 	Scenarios: []play.Scenario{
 		{Name: "pay", Points: 10, Play: withWallet(pay), Expect: "The wallet signs each payment with the next sequence number, and sends it to all peers."},
 		{Name: "confirm", Points: 15, Play: withWallet(confirm), Expect: "The wallet outputs each change in the confirmations of its owner's payments."},

@@ -6,9 +6,7 @@ import (
 	"reflect"
 	"slices"
 	"strings"
-	"sync/atomic"
 
-	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -29,7 +27,7 @@ type Act struct {
 // Watch turns a judge of the acts of type T into the Watch of a rule. The judge must not change an act.
 func Watch[T any](judge func(*Act, T) *play.Problem) func(*play.Stage) *play.Problem {
 	return func(s *play.Stage) *play.Problem {
-		acts := read(s).acts
+		acts := play.Once(s, readActs)
 		for i := range acts {
 			if value, ok := acts[i].Value.(T); ok {
 				if p := judge(&acts[i], value); p != nil {
@@ -41,34 +39,17 @@ func Watch[T any](judge func(*Act, T) *play.Problem) func(*play.Stage) *play.Pro
 	}
 }
 
-// Events returns the events so far without copying them again. The caller must not change them.
-func Events(s *play.Stage) []sim.Event { return read(s).events }
-
-// reading is a run up to some event, and the acts in it.
-type reading struct {
-	trial  *exercise.Trial
-	events []sim.Event
-	acts   []Act
-}
-
-// lastReading is kept because the rules of a check read one run in turn, and copying its events
-// takes longer than judging them.
-var lastReading atomic.Pointer[reading]
-
-func read(s *play.Stage) *reading {
-	if r := lastReading.Load(); r != nil && r.trial == s.Trial && s.EventsFrom(len(r.events)) == nil {
-		return r
-	}
-	r, latest := &reading{trial: s.Trial, events: s.Events()}, make([]Act, s.Config.Nodes)
-	for i := range r.events {
-		if e := &r.events[i]; e.Node != sim.Outside && latest[e.Node].advance(e) {
+// readActs returns the acts of the run so far.
+func readActs(s *play.Stage) (acts []Act) {
+	events, latest := s.Events(), make([]Act, s.Config.Nodes)
+	for i := range events {
+		if e := &events[i]; e.Node != sim.Outside && latest[e.Node].advance(e) {
 			a := latest[e.Node]
-			a.name, a.rest = s.Config.Names[e.Node], r.events[i:]
-			r.acts = append(r.acts, a)
+			a.name, a.rest = s.Config.Names[e.Node], events[i:]
+			acts = append(acts, a)
 		}
 	}
-	lastReading.Store(r)
-	return r
+	return acts
 }
 
 // advance notes the process's next event, and reports whether that is a new act.

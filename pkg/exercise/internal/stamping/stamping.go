@@ -29,7 +29,9 @@ type Event[S any] struct {
 }
 
 // Events returns the events of a run in order.
-func Events[S any](s *play.Stage) (list []*Event[S]) {
+func Events[S any](s *play.Stage) []*Event[S] { return play.Once(s, readEvents[S]) }
+
+func readEvents[S any](s *play.Stage) (list []*Event[S]) {
 	latest, started := make([]*Event[S], s.Config.Nodes), make([]bool, s.Config.Nodes)
 	sending := map[sim.MessageName]*Event[S]{}
 	for _, e := range s.Events() {
