@@ -23,6 +23,12 @@ func TestATurnHasOnlyItsOwnEffects(t *testing.T) {
 	if len(all) != 2 {
 		t.Fatalf("the turns are %v", all)
 	}
+	if n := len(slices.Collect(turns.Of(events, sim.Any))); n != 3 {
+		t.Errorf("all processes have %d turns", n)
+	}
+	if !all[0].Has(sim.EventOutput) || all[1].Has(sim.EventOutput) {
+		t.Error("only the first turn should have an output")
+	}
 	if reply, _ := turns.Reply[string](all[0]); reply != "answer" {
 		t.Errorf("the reply is %q", reply)
 	}
