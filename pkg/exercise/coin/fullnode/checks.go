@@ -7,6 +7,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise/coin"
 	"github.com/faultline-go/faultline/pkg/exercise/coin/internal/script"
+	"github.com/faultline-go/faultline/pkg/exercise/internal/turns"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -108,11 +109,11 @@ func mine(s *session) {
 	s.admits("pool", "a valid payment", paid...)
 	hopeless := coin.Mine{Miner: coin.Ben, Difficulty: 40, First: s.between(100, 1000), Attempts: 3}
 	events := s.Reaction(sim.Outside, hopeless)
-	if outputs := script.Only(sim.EventOutput, events); len(outputs) > 0 {
+	if outputs := turns.Only(sim.EventOutput, events); len(outputs) > 0 {
 		s.Fail(s.Now(), "unlucky: output", "after a Mine message whose nonces all fail, the node should do nothing, but it passed %s to the outside.", show(outputs[0].Value))
 	}
 	s.believes("unlucky", "a Mine message whose nonces all fail")
-	s.only(script.Only(sim.EventSend, events), "unlucky", "a Mine message whose nonces all fail")
+	s.only(turns.Only(sim.EventSend, events), "unlucky", "a Mine message whose nonces all fail")
 	s.mines(paid, nil, "some", "a Mine message while its pool has three payments")
 	s.ignores(s.chain.Last(), "echo", "its own block, from a peer")
 	s.keeps("a block on a side branch", s.add(s.chain[:1]).Last())
@@ -271,7 +272,7 @@ func restart(s *session) {
 
 // savesOnlyValid sends blocks that the node must not save, because any peer could fill its disk with them.
 func (s *session) savesOnlyValid() {
-	writes := func(b coin.Block) int { return len(script.Only(sim.EventWrite, s.Reaction(s.Peer(), b))) }
+	writes := func(b coin.Block) int { return len(turns.Only(sim.EventWrite, s.Reaction(s.Peer(), b))) }
 	next := s.chain.Grow(s.Rand, 3)[len(s.chain):]
 	s.sends(s.Peer(), tampered(next[0]))
 	usual := writes(next[0])

@@ -6,6 +6,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise/coin"
 	"github.com/faultline-go/faultline/pkg/exercise/coin/internal/script"
+	"github.com/faultline-go/faultline/pkg/exercise/internal/backtrack"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -104,12 +105,7 @@ func judgeAnswers(s *play.Stage, nodes []sim.ID) script.Chain {
 
 // lastAnnounced returns the last step in which a node sent a payment.
 func lastAnnounced(s *play.Stage, node sim.ID, p coin.Payment) uint64 {
-	for _, e := range slices.Backward(s.Events()) {
-		if e.Kind == sim.EventSend && e.Node == node && same(p, e.Value) {
-			return e.Step
-		}
-	}
-	return play.LastStep
+	return backtrack.Last(s.Events(), func(e sim.Event) bool { return e.Kind == sim.EventSend && e.Node == node && same(p, e.Value) }).Step
 }
 
 // heaviest returns the chain with the most work among the blocks that have been sent, other than Mallory's.

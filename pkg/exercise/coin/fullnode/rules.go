@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/faultline-go/faultline/pkg/exercise/coin"
-	"github.com/faultline-go/faultline/pkg/exercise/coin/internal/script"
+	"github.com/faultline-go/faultline/pkg/exercise/internal/turns"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -17,13 +17,13 @@ var rules = []play.Rule{
 }
 
 func syncsBlocks(s *play.Stage) *play.Problem {
-	for step := range script.Steps(s) {
-		for _, e := range slices.Backward(step.Effects) {
-			if e.Kind == sim.EventSync || step.Crashed {
+	for t := range turns.Of(s.Events(), sim.Any) {
+		for _, e := range slices.Backward(t.Effects) {
+			if e.Kind == sim.EventSync {
 				break
 			}
-			if _, isBlock := e.Value.(coin.Block); isBlock && e.Kind == sim.EventWrite {
-				return step.Wrong("not synced", "the node wrote a block to its disk, but did not sync before the event ended, so a crash could lose that block.")
+			if _, isBlock := e.Value.(coin.Block); isBlock && e.Kind == sim.EventWrite && !t.Has(sim.EventCrash) {
+				return t.Wrong("not synced", "the node wrote a block to its disk, but did not sync before the event ended, so a crash could lose that block.")
 			}
 		}
 	}
@@ -36,35 +36,35 @@ func savesOnlyNew(s *play.Stage) *play.Problem {
 		block coin.Hash
 	}
 	arrived, saved := map[copyAt]bool{}, map[copyAt]bool{}
-	for step := range script.Steps(s) {
-		writes := step.Has(sim.EventWrite)
-		if step.Kind == sim.EventStart && writes && len(saved) > 0 {
-			return step.Wrong("saves on restart", "the node wrote to its disk while it restored its blocks. Its log would grow with every restart.")
+	for t := range turns.Of(s.Events(), sim.Any) {
+		writes := t.Has(sim.EventWrite)
+		if t.Kind == sim.EventStart && writes && len(saved) > 0 {
+			return t.Wrong("saves on restart", "the node wrote to its disk while it restored its blocks. Its log would grow with every restart.")
 		}
-		if _, isMine := step.Value.(coin.Mine); isMine {
-			for _, e := range step.Effects {
+		if _, isMine := t.Value.(coin.Mine); isMine {
+			for _, e := range t.Effects {
 				if b, ok := e.Value.(coin.Block); ok {
-					arrived[copyAt{step.Node, b.Hash()}] = true
-					arrived[copyAt{step.Node, b.Previous}] = true
+					arrived[copyAt{t.Node, b.Hash()}] = true
+					arrived[copyAt{t.Node, b.Previous}] = true
 				}
 			}
 		}
-		b, ok := step.Value.(coin.Block)
+		b, ok := t.Value.(coin.Block)
 		if !ok {
 			continue
 		}
 		const reason = "A peer could fill the disk with such blocks."
-		block := copyAt{step.Node, b.Hash()}
+		block := copyAt{t.Node, b.Hash()}
 		switch _, isValid := (coin.StandIn{}).Apply(nil, b); {
 		case !writes:
-		case b.Previous != coin.Genesis && !arrived[copyAt{step.Node, b.Previous}]:
-			return step.Wrong("saves held", "the node wrote to its disk when it received a block that it cannot validate yet, because the parent is missing. "+reason)
+		case b.Previous != coin.Genesis && !arrived[copyAt{t.Node, b.Previous}]:
+			return t.Wrong("saves held", "the node wrote to its disk when it received a block that it cannot validate yet, because the parent is missing. "+reason)
 		case !isValid:
-			return step.Wrong("saves invalid", "the node wrote to its disk when it received an invalid block. "+reason)
+			return t.Wrong("saves invalid", "the node wrote to its disk when it received an invalid block. "+reason)
 		case saved[block]:
-			return step.Wrong("saves again", "the node wrote to its disk when it received a block that it had already saved. "+reason)
+			return t.Wrong("saves again", "the node wrote to its disk when it received a block that it had already saved. "+reason)
 		default:
-			saved[block] = step.Has(sim.EventSync) && !step.Crashed
+			saved[block] = t.Has(sim.EventSync) && !t.Has(sim.EventCrash)
 		}
 		arrived[block] = true
 	}

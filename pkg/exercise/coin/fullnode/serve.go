@@ -6,6 +6,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise/coin"
 	"github.com/faultline-go/faultline/pkg/exercise/coin/internal/script"
+	"github.com/faultline-go/faultline/pkg/exercise/internal/turns"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -54,7 +55,7 @@ func serve(s *session) {
 func (s *session) announces() {
 	s.News()
 	s.Run(time.Second)
-	sent := script.Only(sim.EventSend, s.Said())
+	sent := turns.Only(sim.EventSend, s.Said())
 	const event = "a second without messages"
 	var allowed []any
 	if len(s.chain) > 0 {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise/coin"
 	"github.com/faultline-go/faultline/pkg/exercise/coin/internal/script"
+	"github.com/faultline-go/faultline/pkg/exercise/internal/turns"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -37,12 +38,12 @@ func (s *session) add(c script.Chain, payments ...coin.Payment) script.Chain {
 
 // sends delivers a message, and returns what the node sends in reaction.
 func (s *session) sends(from sim.ID, message any) []sim.Event {
-	return script.Only(sim.EventSend, s.Reaction(from, message))
+	return turns.Only(sim.EventSend, s.Reaction(from, message))
 }
 
 // ask returns a node's Answer.
 func ask(t script.Talk) (answer coin.Answer) {
-	outputs := script.Only(sim.EventOutput, t.Reaction(sim.Outside, coin.Ask{}))
+	outputs := turns.Only(sim.EventOutput, t.Reaction(sim.Outside, coin.Ask{}))
 	ok := len(outputs) == 1
 	if ok {
 		answer, ok = outputs[0].Value.(coin.Answer)
@@ -101,10 +102,8 @@ func same(ours, other any) bool {
 	case coin.Block:
 		b, ok := other.(coin.Block)
 		return ok && ours.Equal(b)
-	case coin.Payment:
-		return other == any(ours)
-	case coin.Want:
-		return other == any(ours)
+	case coin.Payment, coin.Want:
+		return other == ours
 	}
 	return false
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise/coin"
 	"github.com/faultline-go/faultline/pkg/exercise/coin/internal/script"
+	"github.com/faultline-go/faultline/pkg/exercise/internal/turns"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -70,7 +71,7 @@ func (h *heist) deliver() {
 
 // step delivers a message. The attacker must publish if it has now won, and be silent otherwise.
 func (h *heist) step(from sim.ID, message any, event string) {
-	sent := script.Only(sim.EventSend, h.Reaction(from, message))
+	sent := turns.Only(sim.EventSend, h.Reaction(from, message))
 	if won := !h.over && h.delivered && h.lead > 0; won {
 		h.over = true
 		h.published(sent, event)

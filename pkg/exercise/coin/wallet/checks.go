@@ -6,6 +6,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise/coin"
 	"github.com/faultline-go/faultline/pkg/exercise/coin/internal/script"
+	"github.com/faultline-go/faultline/pkg/exercise/internal/turns"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -227,7 +228,7 @@ func (s *session) interrupts(effects int) {
 	s.Reaction(sim.Outside, order)
 	s.reboots()
 	s.Run(time.Second)
-	if slices.ContainsFunc(script.Only(sim.EventSend, s.EventsFrom(before)), func(e sim.Event) bool { return e.Value == p }) {
+	if slices.ContainsFunc(turns.Only(sim.EventSend, s.EventsFrom(before)), func(e sim.Event) bool { return e.Value == p }) {
 		s.paid = append(s.paid, p)
 	}
 	s.retries("interrupted", "after "+event)

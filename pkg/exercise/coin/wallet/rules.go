@@ -2,7 +2,7 @@ package wallet
 
 import (
 	"github.com/faultline-go/faultline/pkg/exercise/coin"
-	"github.com/faultline-go/faultline/pkg/exercise/coin/internal/script"
+	"github.com/faultline-go/faultline/pkg/exercise/internal/turns"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -16,20 +16,20 @@ var rules = []play.Rule{
 
 func outputsOnlyChanges(s *play.Stage) *play.Problem {
 	counts := map[coin.Payment]int{}
-	for step := range script.Steps(s) {
-		if step.Kind == sim.EventStart && step.Node == s.Student {
+	for t := range turns.Of(s.Events(), sim.Any) {
+		if t.Kind == sim.EventStart && t.Node == s.Student {
 			clear(counts)
 		}
-		_, isReport := step.Value.(coin.Report)
-		for _, e := range step.Effects {
+		_, isReport := t.Value.(coin.Report)
+		for _, e := range t.Effects {
 			switch got, ok := e.Value.(coin.Confirmed); {
 			case e.Kind != sim.EventOutput:
 			case !ok:
-				return step.Wrong("output", "the wallet output %s, which is not a coin.Confirmed.", sim.Show(e.Value))
+				return t.Wrong("output", "the wallet output %s, which is not a coin.Confirmed.", sim.Show(e.Value))
 			case !isReport:
-				return step.Wrong("no report", "the wallet output the count %d for [%v], although it was not handling a report.", got.Confirmations, got.Payment)
+				return t.Wrong("no report", "the wallet output the count %d for [%v], although it was not handling a report.", got.Confirmations, got.Payment)
 			case got.Confirmations == counts[got.Payment]:
-				return step.Wrong("unchanged", "the wallet output the count %d for [%v], although that is not a change.", got.Confirmations, got.Payment)
+				return t.Wrong("unchanged", "the wallet output the count %d for [%v], although that is not a change.", got.Confirmations, got.Payment)
 			default:
 				counts[got.Payment] = got.Confirmations
 			}
@@ -39,14 +39,14 @@ func outputsOnlyChanges(s *play.Stage) *play.Problem {
 }
 
 func savesFirst(s *play.Stage) *play.Problem {
-	for step := range script.Steps(s) {
-		_, isPay := step.Value.(coin.Pay)
-		for _, e := range step.Effects {
+	for t := range turns.Of(s.Events(), sim.Any) {
+		_, isPay := t.Value.(coin.Pay)
+		for _, e := range t.Effects {
 			if !isPay || e.Kind == sim.EventSync {
 				break
 			}
 			if _, isPayment := e.Value.(coin.Payment); isPayment && e.Kind == sim.EventSend {
-				return step.Wrong("sends first", "the wallet sent a payment before it had synced its disk. After a crash at that moment, it would use the sequence number again.")
+				return t.Wrong("sends first", "the wallet sent a payment before it had synced its disk. After a crash at that moment, it would use the sequence number again.")
 			}
 		}
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise/coin"
 	"github.com/faultline-go/faultline/pkg/exercise/coin/internal/script"
+	"github.com/faultline-go/faultline/pkg/exercise/internal/turns"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -97,7 +98,7 @@ func (s *session) tells(r coin.Report, c script.Chain, symptom, event string, un
 	if s.Failed() {
 		return
 	}
-	for _, e := range script.Only(sim.EventOutput, s.Reaction(s.Peer(), r)) {
+	for _, e := range turns.Only(sim.EventOutput, s.Reaction(s.Peer(), r)) {
 		got, _ := e.Value.(coin.Confirmed)
 		switch i, right := slices.Index(due, got), countOf(counts, got.Payment); {
 		case i >= 0:

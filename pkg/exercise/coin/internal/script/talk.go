@@ -1,9 +1,9 @@
 package script
 
 import (
-	"slices"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/turns"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -27,7 +27,7 @@ func (t Talk) Large() bool { return Large(t.Config.Seed) }
 
 // Reaction delivers a message, from a peer or from sim.Outside. It returns the events of
 // the student's process while that handles the message, and none that a timer causes.
-func (t Talk) Reaction(from sim.ID, message any) (events []sim.Event) {
+func (t Talk) Reaction(from sim.ID, message any) []sim.Event {
 	if t.Failed() {
 		return nil
 	}
@@ -38,22 +38,12 @@ func (t Talk) Reaction(from sim.ID, message any) (events []sim.Event) {
 		t.Tell(message, from)
 	}
 	t.Run(2 * time.Millisecond)
-	var step uint64
-	for _, e := range t.News() {
-		switch {
-		case e.Node != t.Me:
-		case e.Kind == sim.EventDeliver && e.Peer == from && step == 0:
-			step = e.Step
-		case e.Step == step:
-			events = append(events, e)
+	for turn := range turns.Of(t.News(), t.Me) {
+		if turn.Kind == sim.EventDeliver && turn.Peer == from {
+			return turn.Effects
 		}
 	}
-	return events
-}
-
-// Only returns the events of one kind.
-func Only(kind sim.EventKind, events []sim.Event) []sim.Event {
-	return slices.DeleteFunc(slices.Clone(events), func(e sim.Event) bool { return e.Kind != kind })
+	return nil
 }
 
 // To returns the messages of type T that were sent to one process, in order.
