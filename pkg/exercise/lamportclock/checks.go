@@ -6,6 +6,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
+	"github.com/faultline-go/faultline/pkg/exercise/internal/stamping"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -32,16 +33,9 @@ var repertoire = play.Repertoire{
 	},
 }
 
-func anyProcess(s *play.Stage) sim.ID { return sim.ID(s.Rand.IntN(s.Config.Nodes)) }
-
-// anyPeer returns a random process other than id.
-func anyPeer(s *play.Stage, id sim.ID) sim.ID {
-	return (id + 1 + sim.ID(s.Rand.IntN(s.Config.Nodes-1))) % sim.ID(s.Config.Nodes)
-}
-
 func alone(s *play.Stage) *play.Problem {
 	for i := range time.Duration(10) {
-		s.RequestAt(10*i*ms+s.Between(0, 5*ms), anyProcess(s), Work{})
+		s.RequestAt(10*i*ms+s.Between(0, 5*ms), stamping.AnyProcess(s), Work{})
 	}
 	return perform(s)
 }
@@ -49,9 +43,9 @@ func alone(s *play.Stage) *play.Problem {
 // chain has one letter in flight at a time: its receiver writes the next.
 func chain(s *play.Stage) *play.Problem {
 	s.Config.Link.Latency = sim.Uniform(5*ms, 15*ms)
-	holder := anyProcess(s)
+	holder := stamping.AnyProcess(s)
 	for i := range time.Duration(10) {
-		next := anyPeer(s, holder)
+		next := stamping.AnyPeer(s, holder)
 		s.RequestAt(10*ms+20*i*ms, holder, Write{next})
 		holder = next
 	}
@@ -70,19 +64,12 @@ func crossing(s *play.Stage) *play.Problem {
 // them begins far ahead of the others.
 func traffic(s *play.Stage, end time.Duration) *play.Problem {
 	if largecase.In(s.Config.Seed, 20) {
-		busy := anyProcess(s)
+		busy := stamping.AnyProcess(s)
 		for range 300 {
 			s.RequestAt(ms, busy, Work{})
 		}
 	}
-	for at := ms; at < end; at += s.Between(ms, 12*ms) {
-		id := anyProcess(s)
-		if s.Rand.IntN(3) == 0 {
-			s.RequestAt(at, id, Work{})
-		} else {
-			s.RequestAt(at, id, Write{anyPeer(s, id)})
-		}
-	}
+	stamping.Traffic[Write](s, Work{}, end)
 	return perform(s)
 }
 
@@ -106,8 +93,8 @@ func restart(s *play.Stage) *play.Problem {
 // so it is ahead by more than any number of stamps that a process reserves on its disk.
 func leap(s *play.Stage) *play.Problem {
 	s.Config.Link.Latency = sim.Constant(5 * ms)
-	writer := anyProcess(s)
-	reader := anyPeer(s, writer)
+	writer := stamping.AnyProcess(s)
+	reader := stamping.AnyPeer(s, writer)
 	for i := range time.Duration(3) {
 		s.RequestAt((10+30*i)*ms, writer, Work{})
 		s.AddFaults(sim.Crash((20+30*i)*ms, writer), sim.Restart((30+30*i)*ms, writer))

@@ -21,10 +21,7 @@ type event = stamping.Event[Stamped]
 // each makes a rule's Watch, which judges every event that has a stamp.
 func each(judge func(*play.Stage, *event) *play.Problem) func(*play.Stage) *play.Problem {
 	return func(s *play.Stage) *play.Problem {
-		for _, e := range stamping.Events[Stamped](s) {
-			if !e.Stamped {
-				break
-			}
+		for _, e := range stamping.Stamped[Stamped](s) {
 			if p := judge(s, e); p != nil {
 				return p
 			}
@@ -64,7 +61,7 @@ func followsSending(s *play.Stage, e *event) *play.Problem {
 	if inOrder(sending, e) {
 		return nil
 	}
-	if letter, ok := e.Message.(Letter); ok && letter.Time < sending.Stamp.Time {
+	if letter, ok := e.Value.(Letter); ok && letter.Time < sending.Stamp.Time {
 		return play.Wrong(e.At, "letter", "%s's Letter does not carry the stamp of its sending. Expected Time: %d. Yours: %d.",
 			s.Config.Names[sending.Node], sending.Stamp.Time, letter.Time).Blame(sending.Node, sending.Step)
 	}

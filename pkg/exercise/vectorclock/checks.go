@@ -10,6 +10,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
+	"github.com/faultline-go/faultline/pkg/exercise/internal/stamping"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -110,19 +111,12 @@ func sameCopies(a, b copyList) bool {
 // traffic has all processes work and write at random. The rules judge the run.
 func traffic(s *play.Stage) *play.Problem {
 	if largecase.In(s.Config.Seed, 20) { // one process begins far ahead of the others
-		busy := sim.ID(s.Rand.IntN(Processes))
+		busy := stamping.AnyProcess(s)
 		for range largecase.Size {
 			s.RequestAt(ms, busy, Work{})
 		}
 	}
-	for at := ms; at < length; at += s.Between(ms, 12*ms) {
-		id := sim.ID(s.Rand.IntN(Processes))
-		if s.Rand.IntN(3) == 0 {
-			s.RequestAt(at, id, Work{})
-		} else {
-			s.RequestAt(at, id, Write{(id + 1 + sim.ID(s.Rand.IntN(Processes-1))) % Processes})
-		}
-	}
+	stamping.Traffic[Write](s, Work{}, length)
 	s.Open(nil, func(sim.ID) string { return "Process" })
 	s.Run(2 * length)
 	return nil

@@ -18,15 +18,6 @@ var rules = []play.Rule{
 
 type event = stamping.Event[Stamped]
 
-// stampedEvents returns the events of a run, up to the first that has no stamp.
-func stampedEvents(s *play.Stage) []*event {
-	events := stamping.Events[Stamped](s)
-	if i := slices.IndexFunc(events, func(e *event) bool { return !e.Stamped }); i >= 0 {
-		return events[:i]
-	}
-	return events
-}
-
 // covers says whether no entry of w is larger.
 func (v Vector) covers(w Vector) bool {
 	for i := range v {
@@ -50,7 +41,7 @@ func symptomOf(i int, v, w Vector, usual string) string {
 
 // followsCauses compares each event only with its direct causes, since the others follow from those.
 func followsCauses(s *play.Stage) *play.Problem {
-	for i, e := range stampedEvents(s) {
+	for i, e := range stamping.Stamped[Stamped](s) {
 		name, w := s.Config.Names[e.Node], e.Stamp.Vector
 		inOrder := func(cause *event) bool {
 			return cause == nil || w != cause.Stamp.Vector && w.covers(cause.Stamp.Vector)
@@ -64,7 +55,7 @@ func followsCauses(s *play.Stage) *play.Problem {
 		}
 		v := e.Sending.Stamp.Vector
 		symptom := symptomOf(i, v, w, "unknown")
-		if letter, ok := e.Message.(Letter); ok && !letter.Vector.covers(v) {
+		if letter, ok := e.Value.(Letter); ok && !letter.Vector.covers(v) {
 			return play.Wrong(e.At, symptom, "%s's Letter does not carry the vector of its sending. Expected: %v. Yours: %v.",
 				s.Config.Names[e.Sending.Node], v, letter.Vector).Blame(e.Sending.Node, e.Sending.Step)
 		}
@@ -74,7 +65,7 @@ func followsCauses(s *play.Stage) *play.Problem {
 }
 
 func showsConcurrency(s *play.Stage) *play.Problem {
-	events, order := stampedEvents(s), exercise.AllHandled(s.Trace())
+	events, order := stamping.Stamped[Stamped](s), exercise.AllHandled(s.Trace())
 	for i, b := range events {
 		for j, a := range slices.Backward(events[:i]) {
 			v, w := a.Stamp.Vector, b.Stamp.Vector
