@@ -1,7 +1,6 @@
 package crdt
 
 import (
-	"iter"
 	"slices"
 	"time"
 
@@ -24,34 +23,34 @@ type moment struct {
 	isLast        bool // no further message reaches the replica at this instant
 }
 
-// moments returns the deliveries of a run.
-func moments(s *play.Stage) iter.Seq[moment] {
-	return func(yield func(moment) bool) {
-		var shown [replicas][]string
-		for events := s.Events(); len(events) > 0; {
-			var last [replicas]int
-			n, before := 0, shown
-			for ; n < len(events) && events[n].At == events[0].At; n++ {
-				if e := &events[n]; e.Kind == sim.EventDeliver {
-					last[e.Node] = n
-				} else if list, ok := e.Value.(Shown); ok && e.Kind == sim.EventOutput {
-					shown[e.Node] = list.Elements
-				}
+// moments returns the deliveries of a run. It divides the run into instants instead of turns,
+// because only the last list that a replica shows at an instant counts.
+func moments(s *play.Stage) (all []moment) {
+	var shown [replicas][]string
+	for events := s.Events(); len(events) > 0; {
+		var last [replicas]int
+		n, before := 0, shown
+		for ; n < len(events) && events[n].At == events[0].At; n++ {
+			if e := &events[n]; e.Kind == sim.EventDeliver {
+				last[e.Node] = n
+			} else if list, ok := e.Value.(Shown); ok && e.Kind == sim.EventOutput {
+				shown[e.Node] = list.Elements
 			}
-			for i := range n {
-				if e := &events[i]; e.Kind == sim.EventDeliver && !yield(moment{e, before[e.Node], shown[e.Node], i == last[e.Node]}) {
-					return
-				}
-			}
-			events = events[n:]
 		}
+		for i := range n {
+			if e := &events[i]; e.Kind == sim.EventDeliver {
+				all = append(all, moment{e, before[e.Node], shown[e.Node], i == last[e.Node]})
+			}
+		}
+		events = events[n:]
 	}
+	return all
 }
 
 // unshownChange finds a replica that does not show its old list with its own changes applied.
 func unshownChange(s *play.Stage) *play.Problem {
 	var instant [replicas][]any // the messages of the current instant
-	for m := range moments(s) {
+	for _, m := range play.Once(s, moments) {
 		messages := append(instant[m.Node], m.Value)
 		if instant[m.Node] = messages; !m.isLast {
 			continue
@@ -87,7 +86,7 @@ func unshownList(s *play.Stage) *play.Problem {
 			removed[r.Element] = e.At
 		}
 	}
-	for m := range moments(s) {
+	for _, m := range play.Once(s, moments) {
 		list, _ := m.Value.(List)
 		for _, t := range list.Added {
 			if at, ok := removed[t.Element]; (!ok || at > m.At) && !slices.Contains(m.after, t.Element) {
@@ -102,7 +101,7 @@ func unshownList(s *play.Stage) *play.Problem {
 // returned finds an element that has appeared at a replica more often than it was added.
 func returned(s *play.Stage) *play.Problem {
 	left := map[string][replicas]int{} // how often an element may still appear at each replica
-	for m := range moments(s) {
+	for _, m := range play.Once(s, moments) {
 		if a, ok := m.Value.(Add); ok {
 			n := left[a.Element]
 			left[a.Element] = [replicas]int{n[0] + 1, n[1] + 1, n[2] + 1}
