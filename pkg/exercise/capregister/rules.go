@@ -29,7 +29,7 @@ func inCluster(watch func(*play.Stage, []sim.Operation) *play.Problem) func(*pla
 		if len(s.Config.Requests) == 0 {
 			return nil
 		}
-		return watch(s, History(s.World))
+		return watch(s, play.Once(s, func(s *play.Stage) []sim.Operation { return History(s.World) }))
 	}
 }
 
