@@ -162,7 +162,7 @@ func resends(s *play.Stage) *play.Problem {
 
 // genuine expects each Result to answer a query, with updates that clients have sent.
 func genuine(s *play.Stage) *play.Problem {
-	sent := requestTimes(s)
+	sent := play.Once(s, requestTimes)
 	for out, r := range play.Outputs[Result](s) {
 		if t, ok := sent[Query{r.ID}]; !ok || t.first > out.At {
 			p := play.Wrong(out.At, "invented", "S%d answered query %d, which no client has sent.", out.Node+1, r.ID)
@@ -187,7 +187,7 @@ func genuine(s *play.Stage) *play.Problem {
 // oneLog expects a Result to hold all that was confirmed or shown before its query. An update
 // that an earlier Result lacked must have been sent since.
 func oneLog(s *play.Stage) *play.Problem {
-	sent, outs := requestTimes(s), s.Outputs()
+	sent, outs := play.Once(s, requestTimes), s.Outputs()
 	for i, out := range outs {
 		r, ok := out.Value.(Result)
 		if !ok {
