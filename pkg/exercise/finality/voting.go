@@ -57,7 +57,7 @@ func (c *scene) fail(step uint64, symptom, format string, args ...any) {
 	} else {
 		symptom = c.name
 	}
-	c.Report(play.Wrong(c.Now(), symptom, "V%d %s", c.Me, fmt.Sprintf(format, args...)).Blame(c.Me, step))
+	c.Report(c.Accuse(c.Now(), symptom, format, args...).Blame(c.Me, step))
 }
 
 // observe lets time pass and judges the votes that the validator sends. due is the only
