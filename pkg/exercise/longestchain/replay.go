@@ -81,12 +81,20 @@ func newReplay(s *play.Stage) *replay {
 		}
 	}
 	for _, v := range all {
-		if parent := r.blocks[v.Parent]; parent != nil && parent != v {
-			v.parent, parent.children = parent, append(parent.children, v)
-		}
+		v.attach(r.blocks[v.Parent])
 	}
 	r.blocks[0].measure()
 	return r
+}
+
+// attach makes the block a child of parent, which may be nil. A miner can name any parent for
+// its own block, so a link that would close a cycle is left out.
+func (v *vertex) attach(parent *vertex) {
+	if parent == nil || parent == v || len(v.children) > 0 && slices.Contains(slices.Collect(parent.chain), v) {
+		return
+	}
+	v.parent = parent
+	parent.children = append(parent.children, v)
 }
 
 // measure sets the heights of all descendants.
