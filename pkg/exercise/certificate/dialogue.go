@@ -13,7 +13,6 @@ func newDialogue(s *play.Stage, me sim.ID) *play.Dialogue {
 	s.Config.Requests = nil
 	wish(s, me)
 	d := s.Alone(me, "Replica")
-	d.Lenient = true
 	d.Run(ms)
 	return d
 }

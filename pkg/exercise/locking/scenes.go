@@ -42,9 +42,7 @@ type scene struct {
 func enter(s *play.Stage) *scene {
 	s.Config.Requests = nil
 	s.RequestAt(0, s.Student, Wish{wish})
-	c := &scene{s.Alone(s.Student, "Validator"), int(s.Student) + 2}
-	c.Lenient = true
-	return c
+	return &scene{s.Alone(s.Student, "Validator"), int(s.Student) + 2}
 }
 
 // newScene makes a scene that begins after the validator's first or second turn to propose.
@@ -101,6 +99,7 @@ func prevotes(s *play.Stage) *play.Problem {
 
 // locks releases the lock with a quorum that the validator hears itself, or with
 // one that a proposer shows. Later a prevote comes after its round, and one before.
+// The last lock must hold for many rounds.
 func locks(s *play.Stage) *play.Problem {
 	c := newScene(s)
 	round, locked := c.first, "pink"
@@ -129,6 +128,10 @@ func locks(s *play.Stage) *play.Problem {
 	c.Hears(Prevote{round + 1, "grey"}, c.Others[2])
 	c.Tell(Prevote{round + 2, "pink"}, c.Others...)
 	c.Reacts("three prevotes, one of which had also arrived early", Precommit{round + 2, "pink"})
+	round += 2 + Validators*(1+s.Rand.IntN(6))
+	c.begin(round)
+	c.offer(Propose{Round: round, Value: "grey"})
+	c.persuade("a proposal of its locked value, which followed one that it had to refuse", Propose{Round: round, Value: "pink"})
 	large(s, (*scene).manyPrevotes)
 	return s.Problem
 }
@@ -162,6 +165,7 @@ func thirdPrecommit(s *play.Stage, lies *bft.Liar) {
 	what := "precommits from three validators"
 	if s.Config.Seed%3 == 1 {
 		c.lock(round + 2)
+		c.begin(round + 2 + int(s.Config.Seed%2))
 		what += ", the last of which arrived when its round was over"
 	}
 	c.Tell(Precommit{round, value}, c.Others[2])
@@ -178,6 +182,7 @@ func large(s *play.Stage, perform func(*scene)) {
 	if !largecase.In(s.Config.Seed, 12) || !bft.Passed(s) {
 		return
 	}
+	s.Student = s.Other(s.Rand.IntN(Validators))
 	if perform(newScene(s)); s.Problem != nil {
 		s.Problem.Kind = "many votes"
 	}

@@ -113,24 +113,14 @@ func (counter) Receive(env sim.Env, _ sim.ID, message any) {
 	}
 }
 
-// TestDialogue: a problem is a reaction that is missing, other than it must be,
-// or too much.
+// TestDialogue: a problem is a reaction that is missing, or other than it must be.
+// A further reaction is none.
 func TestDialogue(t *testing.T) {
 	for want, say := range map[string]func(*Dialogue){
-		"":                 func(d *Dialogue) { d.Tell(greeting{1}, 1); d.Reacts("one", greeting{2}); d.Reacts("nothing") },
+		"":                 func(d *Dialogue) { d.Tell(greeting{7}, 1); d.Reacts("seven", greeting{8}); d.Reacts("nothing") },
 		"nothing: silence": func(d *Dialogue) { d.Reacts("nothing", greeting{2}) },
 		"one: greeting.N":  func(d *Dialogue) { d.Tell(greeting{1}, 1); d.Reacts("one", greeting{3}) },
-		"one: greeting":    func(d *Dialogue) { d.Ignores("one", greeting{1}, 1) },
-		"lenient: greeting.N": func(d *Dialogue) {
-			d.Lenient = true
-			d.Hears(greeting{2}, 1)
-			d.Tell(greeting{7}, 1)
-			d.Reacts("seven", greeting{8})
-			d.Ignores("one", greeting{1}, 1)
-			d.Tell(greeting{1}, 1)
-			d.Reacts("lenient", greeting{3})
-		},
-		"seven: greeting.N": func(d *Dialogue) { d.Tell(greeting{7}, 1); d.Reacts("seven", greeting{8}) },
+		"late: silence":    func(d *Dialogue) { d.Hears(greeting{1}, 1); d.Reacts("late", greeting{2}) },
 	} {
 		r := Repertoire{Config: sim.Config{Nodes: 3}, Scenarios: []Scenario{{Play: func(s *Stage) *Problem {
 			d := s.Alone(0, "Counter")
