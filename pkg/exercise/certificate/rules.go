@@ -31,7 +31,7 @@ var rules = []play.Rule{
 func judgePrepare(a *bft.Act, m Prepare) *play.Problem {
 	for _, old := range bft.Said[Prepare](a) {
 		if old.View == m.View && old.Value != m.Value {
-			return a.Wrong("agrees twice", "agreed to both %s and %s in view %d.", old.Value, m.Value, m.View)
+			return a.Wrong("agrees twice", "agreed to both %q and %q in view %d.", old.Value, m.Value, m.View)
 		}
 	}
 	_, prePrepared := a.Cause.Value.(PrePrepare)

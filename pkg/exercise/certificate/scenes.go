@@ -27,7 +27,7 @@ var repertoire = play.Repertoire{
 		{Name: "leave", Points: 10, Play: leave, Expect: "A replica that leaves a view reports the value that it prepared most recently, and from then on does not vote in older views."},
 		{Name: "lead", Points: 10, Play: lead, Expect: "A new primary begins its view once three replicas have asked for it, and proposes the most recently prepared value, or its client's value if none was prepared."},
 		{Name: "follow", Points: 10, Play: follow, Expect: "A replica accepts a new view only if the primary proves that three replicas have asked for it, and proposes a value that their view changes allow. " +
-			"All rules hold whatever the order of the messages, so a failure may also come from an earlier step."},
+			"Votes and changes that arrive early must still count later, so a failure may also come from an earlier step."},
 		{Name: "together", Points: 10, Play: together, Expect: "Although the fourth replica lies, the other three decide the same value within 5 seconds."},
 	},
 }
@@ -64,7 +64,7 @@ func agree(s *play.Stage) *play.Problem {
 		votesFirst(newDialogue(s, early))
 	}
 	if largecase.In(s.Config.Seed, 12) && bft.Passed(s) {
-		flood(newDialogue(s, d.Me), early, faulty, last)
+		flood(newDialogue(s, s.Other(s.Rand.IntN(Replicas))))
 	}
 	return s.Problem
 }
@@ -78,7 +78,8 @@ func votesFirst(d *play.Dialogue) {
 }
 
 // flood has a Byzantine replica send many votes between those of two honest ones.
-func flood(d *play.Dialogue, first, faulty, last sim.ID) {
+func flood(d *play.Dialogue) {
+	first, faulty, last := d.Others[0], d.Others[1], d.Others[2]
 	propose(d)
 	d.Hears(Prepare{0, "red"}, first)
 	d.Hears(Commit{0, "red"}, first)
@@ -118,19 +119,20 @@ func lead(s *play.Stage) *play.Problem {
 	d := newDialogue(s, s.Student)
 	a, b, c, mine := d.Others[0], d.Others[1], d.Others[2], wishes[d.Me]
 	view := uint64(2 + s.Other(2)) // its first one after view 1
+	d.Hears(ViewChange{View: view}, a)
+	d.Hears(Prepare{view, mine}, a)
 	for v := uint64(1); v < view; v++ {
 		expire(d, v)
 	}
-	d.Hears(ViewChange{View: view}, a)
 	d.Hears(ViewChange{View: view - 1}, a, b)
 	expire(d, view)
 	d.Hears(ViewChange{View: view - 1}, c)
 	d.Hears(ViewChange{View: view + 1}, c)
 	d.Tell(ViewChange{View: view}, b)
-	d.Reacts("three ViewChanges without certificates for a view that it leads", NewView{View: view, Value: mine}, Prepare{view, mine})
+	d.Reacts("three ViewChanges without certificates for a view that it leads, one of which had arrived in view 0", NewView{View: view, Value: mine}, Prepare{view, mine})
 	d.Hears(ViewChange{view, newCertificate(s.Rand, view-1, "late", "")}, c)
-	d.Tell(Prepare{view, mine}, a, b)
-	d.Reacts("three Prepares, counting its own", Commit{view, mine})
+	d.Tell(Prepare{view, mine}, b)
+	d.Reacts("three Prepares, counting its own and one that had arrived before its view", Commit{view, mine})
 	next := view + Replicas
 	for v := view + 1; v <= next; v++ {
 		expire(d, v)
@@ -181,13 +183,14 @@ func falseViews(d *play.Dialogue) {
 	d.Tell(valid, Leader(view))
 	d.Reacts("a valid NewView", Prepare{view, "red"})
 	d.Hears(Prepare{0, "red"}, d.Others...)
+	free := NewView{later, changes(d.Others, later, forgery(d.Rand, later)), "gold"}
+	distort(d, free)
 	d.Tell(Prepare{view, "red"}, d.Others[1:]...)
-	d.Reacts("three Prepares in the new view", Commit{view, "red"})
+	d.Reacts("three Prepares in its view, which followed unjustified NewViews for a later one", Commit{view, "red"})
 
 	bound = changes(d.Others, later, bound[0].Prepared, newCertificate(d.Rand, later-1, "blue", ""))
 	d.Hears(NewView{later, shuffled(d.Rand, bound), "red"}, Leader(later))
-	free := NewView{later, changes(d.Others, later, forgery(d.Rand, later)), "gold"}
-	distort(d, free)
+	distort(d, NewView{later, free.Changes, "red"})
 	overtake(d, view, free)
 	d.Hears(NewView{later, free.Changes, "green"}, Leader(later))
 	d.Hears(Prepare{later, "green"}, d.Others...)
