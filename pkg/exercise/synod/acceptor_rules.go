@@ -83,24 +83,25 @@ func replyTo(events []sim.Event) (reply any, crashed bool) {
 	return reply, crashed
 }
 
-// watchAcceptor returns the first wrong reply of Student, if that is an acceptor and the reply breaks the demand.
-func watchAcceptor(s *play.Stage, d demand) *play.Problem {
+// watchAcceptors returns the first wrong reply of an acceptor, if that breaks the demand.
+// If Student is a proposer, the acceptors are actors.
+func watchAcceptors(s *play.Stage, d demand) *play.Problem {
 	if s.Student >= Acceptors {
 		return nil
 	}
-	events, beliefs := s.Events(), []belief{{}}
+	events, beliefs := s.Events(), slices.Repeat([][]belief{{{}}}, Acceptors)
 	for i, e := range events {
-		if e.Node != s.Student || e.Kind != sim.EventDeliver || numberOf(e.Value) == 0 {
+		if e.Node >= Acceptors || e.Kind != sim.EventDeliver || numberOf(e.Value) == 0 {
 			continue
 		}
 		reply, crashed := replyTo(events[i:])
 		var next []belief
-		for _, b := range beliefs {
+		for _, b := range beliefs[e.Node] {
 			next = append(next, b.after(e, reply, crashed)...)
 		}
 		if len(next) > 0 {
-			beliefs = slices.Compact(next)
-		} else if broken, p := wrongReply(s, events[:i+1], reply, beliefs); broken == d {
+			beliefs[e.Node] = slices.Compact(next)
+		} else if broken, p := wrongReply(s, events[:i+1], reply, beliefs[e.Node]); broken == d {
 			return p
 		} else {
 			break
@@ -130,16 +131,16 @@ func wrongReply(s *play.Stage, events []sim.Event, reply any, beliefs []belief) 
 	case b.promised == 0:
 		reason = "it had promised nothing yet"
 	}
-	if slices.ContainsFunc(events, func(e sim.Event) bool { return e.Kind == sim.EventCrash && e.Step >= step }) {
+	if slices.ContainsFunc(events, func(e sim.Event) bool { return e.Kind == sim.EventCrash && e.Node == request.Node && e.Step >= step }) {
 		d, reason = remembering, "before its crash "+reason
 	}
-	what := fmt.Sprintf("%s from %s", sim.Show(request.Value), s.Config.Names[request.Peer])
+	name, what := s.Config.Names[request.Node], sim.Show(request.Value)+" from "+s.Config.Names[request.Peer]
 	if reply == nil {
-		return d, s.Accuse(request.At, "mute", "did not answer %s.", what).Blame(s.Student, request.Step)
+		return d, play.Wrong(request.At, "mute", "%s did not answer %s.", name, what).Blame(request.Node, request.Step)
 	}
-	p := s.Accuse(request.At, fmt.Sprintf("%T for %T", reply, want), "answered %s with %s, although %s. Expected reply: %s.",
-		what, sim.Show(reply), reason, sim.Show(want))
-	return d, p.Blame(s.Student, step)
+	p := play.Wrong(request.At, fmt.Sprintf("%T for %T", reply, want), "%s answered %s with %s, although %s. Expected reply: %s.",
+		name, what, sim.Show(reply), reason, sim.Show(want))
+	return d, p.Blame(request.Node, step)
 }
 
 func proposal(m Accept) string {

@@ -35,9 +35,9 @@ var repertoire = play.Repertoire{
 }
 
 var rules = []play.Rule{
-	promising.from("promise", watchAcceptor),
-	accepting.from("accept", watchAcceptor),
-	remembering.from("memory", watchAcceptor),
+	promising.from("promise", watchAcceptors),
+	accepting.from("accept", watchAcceptors),
+	remembering.from("memory", watchAcceptors),
 	trying.from("majority", watchProposers),
 	counting.from("majority", watchProposers),
 	learning.from("highest", watchProposers),

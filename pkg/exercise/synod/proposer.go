@@ -59,7 +59,7 @@ func majority(s *play.Stage) *play.Problem {
 	if s.Config.Seed%3 == 2 {
 		old = c.n
 		c.tell(Promise{N: old}, p[:3]...)
-		c.tell(Accepted{old}, p[3:]...)
+		c.tell(Accepted{old}, p[2:4]...)
 		c.awaitNext()
 		third = Promise{c.n, old, wish}
 	}
@@ -76,7 +76,7 @@ func majority(s *play.Stage) *play.Problem {
 	late := Promise{c.n, c.n - 1, other}
 	phase(Promise{N: c.n}, Promise{N: old}, third, p[2:])
 	c.tell(late, p[3])
-	phase(Accepted{c.n}, Accepted{old}, Accepted{c.n}, p[3:]) // three old ones would prove a choice
+	phase(Accepted{c.n}, Accepted{old}, Accepted{c.n}, p[2:4]) // three old ones would prove a choice
 	c.tell(Accepted{c.n}, p[:4]...)
 	c.tell(late, p[3:]...)
 	c.tell(Promise{N: c.n}, p[0])
@@ -103,6 +103,11 @@ func highest(s *play.Stage) *play.Problem {
 		c.tell(Promise{c.n, 900, newer}, p[4])
 		c.tell(refusals[0], p[1]) // a late duplicate
 		c.awaitNext()
+	case 3: // a rival stays ahead, but not until a proposer that multiplies its numbers overflows
+		for i := 0; i < 12 && c.n < 1<<32; i++ {
+			c.tell(Refuse{c.n, c.n + 100 + s.Rand.Uint64N(100_000)}, p[i%Acceptors])
+			c.awaitNext()
+		}
 	case 9: // a rival overtakes its Accept
 		high = c.n + 5000
 		c.tell(Promise{N: c.n}, p[:3]...)
