@@ -32,7 +32,7 @@ const (
 var rules = []play.Rule{
 	{From: "perfect", Watch: audit((*books).creditsOnce), Says: "Each Deposit leads to one Entry in the ledger, however often its request arrives."},
 	{From: "bank-crash", Watch: audit((*books).keepsEntries), Says: "Once the bank has replied, the entry stays in its ledger, even if the bank crashes."},
-	{From: "perfect", Watch: audit(each((*books).lack)), Says: "Each Deposit leads to one Entry in the ledger."},
+	{From: "perfect", Watch: audit(each((*books).lack)), Says: "Each Deposit leads to one Entry in the ledger and one Done."},
 	{From: "perfect", Watch: audit(each((*books).reports)), Says: "Each Deposit leads to one Done, with the receipt of its entry."},
 	{From: "loss", Watch: audit((*books).sameReceipts), Says: "Every reply to a request has the same receipt, however often and however late the request arrives."},
 	{From: "quiet", Watch: audit((*books).fallsSilent), Says: "Nobody keeps sending once all deposits are done."},
