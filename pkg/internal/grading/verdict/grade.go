@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
+	"strings"
 	"syscall"
 	"time"
 
@@ -141,6 +142,11 @@ func (g *Grader) one(ctx context.Context, s collect.Submission, known memory) Ve
 func (g *Grader) annotate(r *Verdict, n *notebook.Notebook, e *exercise.Exercise) {
 	if len(r.Checks) > 0 {
 		r.noteCells(readCells(n, e))
+	}
+	if r.Error == "" && !r.Full() {
+		if lost := g.lostHandlers(n, e); len(lost) > 0 {
+			r.AddNote(fmt.Sprintf("No code cell declares `%s`, so those events are ignored. %s", strings.Join(lost, "` or `"), restoreCell))
+		}
 	}
 	if r.Score == 0 && g.untouched(n, e.Name) {
 		r.Untouched = true

@@ -39,6 +39,8 @@ func TestSlipsAreNamedWithTheirRemedy(t *testing.T) {
 			100, "already defined at code cell 3 from the top, line"},
 		{"a provided cell is gone", "types", func(c *notebook.Cell) { c.Source = "" },
 			0, "choose Start over"},
+		{"a handler is gone", "server", func(c *notebook.Cell) { c.Source = "" },
+			0, "No code cell declares `Server.Receive`, so those events are ignored."},
 	} {
 		cells, c := solvedBank(t, x.cell)
 		x.slip(c)
