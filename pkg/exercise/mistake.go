@@ -78,6 +78,7 @@ func (e *Exercise) resembled(failed check.Result) string {
 var panicHints = []struct{ says, hint string }{
 	{"index out of range [-1]", "The first index of a list is 0. Where does the -1 come from? " +
 		"len(list)-1 is -1 while the list is empty, and so is i-1 when i is 0."},
+	{"index out of range [184467440737", "An unsigned number cannot fall below 0: it wraps around to a huge one. Which subtraction can begin with a number that is too small?"},
 	{"index out of range", "A list is shorter than the code expects. Its last index is len(list)-1. Is the index too high by one, or can the list still be empty when this event happens?"},
 	{"nil map", "A map must be created before you store anything in it. Create it in Start, because all fields are empty at first and again after a crash."},
 	{"nil pointer", "Something is still nil: all fields are empty at first, and again after a crash."},

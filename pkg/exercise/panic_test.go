@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -29,5 +30,13 @@ func TestPanicIsPlaced(t *testing.T) {
 		if broken := trial.Broken(); broken == nil || !strings.HasPrefix(broken.Message, want) {
 			t.Errorf("%s: %+v", name, broken)
 		}
+	}
+}
+
+func TestAnUnsignedIndexBelowZeroGetsItsOwnHint(t *testing.T) {
+	results := []check.Result{{Happened: "Server panicked in Timer: runtime error: index out of range [18446744073709551614] with length 3."}}
+	(&exercise.Exercise{}).Explain(results)
+	if !strings.Contains(results[0].Hint, "wraps around") {
+		t.Errorf("the hint is %q", results[0].Hint)
 	}
 }

@@ -153,7 +153,7 @@ func (p *proxy) do(env sim.Env, h happening, packed []byte, places []lines.Place
 		case guest.OpPanic:
 			p.panicked(env, h, a)
 		case guest.OpMisuse, guest.OpRefused:
-			p.fail(env, h, text(clip(a.texts[0])), "")
+			p.misused(env, h, text(clip(a.texts[0])))
 		}
 		if err := a.apply(env, p.disk); err != nil {
 			p.fail(env, h, text(clip([]byte(err.Error()))), "")
@@ -178,6 +178,12 @@ func (p *proxy) panicked(env sim.Env, h happening, a action) {
 func (p *proxy) fail(env sim.Env, h happening, what, hint string) {
 	p.dead = true
 	panic(exercise.Failure{Message: sentence(env.ID(), p.role, h, what) + ".", Hint: hint})
+}
+
+// misused is fail for a text that ends with advice, and must therefore end the sentence.
+func (p *proxy) misused(env sim.Env, h happening, what string) {
+	p.dead = true
+	panic(exercise.Failure{Message: fmt.Sprintf("while %v, node %d (%s) %s.", h, env.ID(), p.role, what)})
 }
 
 // left ends the run after the guest has gone.
