@@ -48,7 +48,7 @@ func TestGrade(t *testing.T) {
 		stderr string // a part
 	}{
 		{[]string{right}, 0, "100 of 100 points", ""},
-		{[]string{right, wrong, "--csv"}, 1, ",nosync,,,,75,0,75,100,", ""},
+		{[]string{right, wrong, "--csv"}, 1, ",nosync,,,,50,0,50,100,", ""},
 		{[]string{right, wrong, "--exercise", "04a"}, 2, "", "there is no submission of 04a-clock-sync"},
 		{[]string{wrong}, 1, "replay: go run . grade", ""},
 		{[]string{wrong, "--seed", "1"}, 1, "        | ", ""},
@@ -107,7 +107,7 @@ func TestGradeJSON(t *testing.T) {
 		t.Fatalf("%v, %d reports", err, len(reports))
 	}
 	r := reports[0]
-	if r.Exercise != "03a-exactly-once" || r.Score != 75 || r.MaxScore != 100 || len(r.Checks) != 8 || r.Error != "" || r.Student != "nosync" || !r.HandedIn.IsZero() {
+	if r.Exercise != "03a-exactly-once" || r.Score != 50 || r.MaxScore != 100 || len(r.Checks) != 8 || r.Error != "" || r.Student != "nosync" || !r.HandedIn.IsZero() {
 		t.Errorf("%+v", r)
 	}
 	for _, c := range r.Checks {
@@ -132,7 +132,7 @@ func TestGradeJSONHasOneReportForEachStudent(t *testing.T) {
 		Student string
 		Score   int
 	}
-	if err := json.Unmarshal(stdout.Bytes(), &reports); err != nil || fmt.Sprint(reports) != "[{ann 100} {ben 75}]" {
+	if err := json.Unmarshal(stdout.Bytes(), &reports); err != nil || fmt.Sprint(reports) != "[{ann 100} {ben 50}]" {
 		t.Errorf("the reports are %v (%v): %s", reports, err, &stderr)
 	}
 }

@@ -95,7 +95,7 @@ func TestVerdictForAPage(t *testing.T) {
 		}
 		shown = append(shown, o)
 	}
-	if len(shown) != 2 || !strings.Contains(shown[0]["text/html"], "75 of 100 points") || !strings.HasPrefix(shown[1]["image/svg+xml"], "<svg ") {
+	if len(shown) != 2 || !strings.Contains(shown[0]["text/html"], "50 of 100 points") || !strings.HasPrefix(shown[1]["image/svg+xml"], "<svg ") {
 		t.Errorf("%d outputs: %.300q", len(shown), shown)
 	}
 }

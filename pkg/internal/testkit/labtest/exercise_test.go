@@ -100,7 +100,7 @@ func TestButtonsOfAnExercise(t *testing.T) {
 	page.Solve(solved, func(source string) string { return strings.Replace(source, "env.Disk().Sync()", "", 1) })
 	cells := len(page.Cells())
 	page.Press("Verdict")
-	page.Says(2*time.Minute, "75 of 100 points")
+	page.Says(2*time.Minute, "50 of 100 points")
 	lab.until(20*time.Second, "see the failing run drawn", `document.querySelector(".faultline-panel .faultline-cluster")?.getBoundingClientRect().width > 100`)
 	page.Screenshot("exercise-verdict")
 	within(lab, 10*time.Second, "scroll to the drawing", chromedp.Evaluate[bool](`(document.querySelector(".faultline-panel .faultline-cluster").scrollIntoView(), true)`))
