@@ -31,7 +31,7 @@ var repertoire = play.Repertoire{
 		{Name: "loss", Points: 15, Play: losses, Expect: "Although one message in ten is lost, no live server is suspected, and a crash is still detected within 2 seconds."},
 		{Name: "slow", Points: 20, Play: slow, Expect: "A server that is paused or cut off for several seconds is suspected, and is trusted again within 1 second of its return."},
 		{Name: "restart", Points: 15, Play: restart, Expect: "A server that crashes and restarts is suspected and then trusted again, and it detects the servers that crashed while it was down."},
-		{Name: "adapt", Points: 15, Play: adapt, Expect: "If a link repeatedly fails for more than 2 seconds, the server behind it may be suspected at first, but at most once after the first 17 seconds. Real crashes are still detected."},
+		{Name: "adapt", Points: 15, Play: adapt, Expect: "If a link repeatedly fails for up to 2.4 seconds, the server behind it may be suspected at first, but at most once after the first 17 seconds. Real crashes are still detected."},
 		{Name: "budget", Points: 10, Play: budget, Expect: "A crash is detected, and on average a server sends each peer at most 12 messages per second."},
 	},
 }
@@ -92,8 +92,8 @@ func slow(s *play.Stage) *play.Problem {
 	from := s.Between(2*second, 3*second)
 	to := from + s.Between(2500*ms, 5500*ms)
 	switch s.Config.Seed % 8 {
-	case 0, 2, 4:
-		s.AddFaults(sim.Pause(from, s.Student), sim.Resume(to, s.Student))
+	case 0, 2, 4: // the paused server already suspects another
+		s.AddFaults(sim.Crash(0, s.Others()[0]), sim.Pause(from, s.Student), sim.Resume(to, s.Student))
 	case 1, 3, 5:
 		cutOff(s, from, to)
 	case 6:
@@ -150,29 +150,26 @@ func restart(s *play.Stage) *play.Problem {
 	return perform(s, end)
 }
 
-// adapt breaks the links of one server again and again, for longer than a
-// crash may take to be detected. Then another server crashes, and finally the
-// one with the bad links.
+// adapt breaks the links of one server again and again. Then another server crashes, and
+// finally the one with the bad links.
 func adapt(s *play.Stage) *play.Problem {
 	const repaired, gone, finally = 30 * second, 31 * second, 35 * second
 	s.Config.Clock = anyTime
-	cut, whole := s.Between(2*second, longestFlap), s.Between(600*ms, 900*ms)
-	if s.Config.Seed%4 == 0 { // the longest failures, and the fewest to learn from
-		cut, whole = longestFlap, 900*ms
-	}
+	shorter := time.Duration(s.Config.Seed % 4) // 0 gives the longest failures, and the fewest to learn from
+	cut, whole := longestFlap-shorter*s.Between(250*ms, 400*ms), 900*ms-shorter*s.Between(0, 100*ms)
 	s.AddFaults(sim.Flap(3*second, repaired, cut, whole, sim.Group{s.Student}, s.Others())...)
 	s.AddFaults(sim.Crash(gone+s.Between(0, 500*ms), s.Others()[0]), sim.Crash(finally, s.Student))
 	return perform(s, finally+patience+second)
 }
 
-// budget crashes a server, and in one run of three restarts it.
+// budget cuts a server off, restarts it, or crashes it at the worst moment.
 func budget(s *play.Stage) *play.Problem {
 	const end = 12 * second
 	s.Config.Clock = anyTime
 	at := s.Between(7*second, 8*second)
 	switch s.Config.Seed % 3 {
 	case 1:
-		s.AddFaults(sim.Crash(at, s.Student))
+		cutOff(s, second, at-2*second)
 	case 2:
 		s.AddFaults(sim.Crash(second, s.Student), sim.Restart(3*second, s.Student))
 	case 0:

@@ -150,7 +150,9 @@ func keepsBudget(s *play.Stage) *play.Problem {
 	for from := range sim.ID(processes) {
 		up := s.Now()
 		for _, o := range h.outages[from] {
-			up -= min(o.to, s.Now()) - o.from
+			if o.kind != sim.FaultPartition {
+				up -= min(o.to, s.Now()) - o.from
+			}
 		}
 		for to := range sim.ID(processes) {
 			if rate := float64(sent[from][to]-starts[from]) / up.Seconds(); rate > mostSent+0.05 { // as the message rounds it
