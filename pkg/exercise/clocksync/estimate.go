@@ -109,7 +109,7 @@ func roundSamples(r *sim.Rand, exchanges int) (s Samples, offset, certain time.D
 	return s, offset, certain
 }
 
-// judgeEstimates asks about that many exchanges at a time.
+// judgeEstimates asks about up to that many exchanges at a time.
 func judgeEstimates(exchanges int) func(exercise.Submission, uint64, bool) exercise.Outcome {
 	return func(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 		r := sim.NewRand(seed)
@@ -118,7 +118,7 @@ func judgeEstimates(exchanges int) func(exercise.Submission, uint64, bool) exerc
 			if i >= 12 {
 				draw, kind = roundSamples, "extreme"
 			}
-			samples, offset, certain := draw(r, exchanges)
+			samples, offset, certain := draw(r, exchanges-i%exchanges)
 			got := exercise.Call[Offset](s, "Estimate", samples)
 			switch off := (got.By - offset).Abs(); {
 			case off > got.Bound+rounding:

@@ -25,14 +25,20 @@ var repertoire = play.Repertoire{
 	Runs:   20,
 	Rules:  rules,
 	Scenarios: []play.Scenario{
-		{Name: "close", Points: 20, Play: drifts, Expect: "From 10 s on, a drifting clock is never more than 5 ms off."},
-		{Name: "smooth", Points: 15, Play: calmMinute, Expect: "From 10 s on, the clock is never more than 5 ms off; it never jumps, and no correction makes it run more than 1 % faster or slower."},
-		{Name: "storm", Points: 20, Play: stormyMinute, Expect: "From 10 s on, the clock is never more than 5 ms off, although three messages in ten are delayed and one in five is lost."},
+		{Name: "close", Points: 20, Play: calmRun, Expect: "From 10 s on, a drifting clock is never more than 5 ms off."},
+		{Name: "smooth", Points: 15, Play: calmRun, Expect: "From 10 s on, the clock is never more than 5 ms off; it never jumps, and no correction makes it run more than 1 % faster or slower."},
+		{Name: "storm", Points: 20, Play: stormyRun, Expect: "From 10 s on, the clock is never more than 5 ms off, although three messages in ten are delayed and one in five is lost."},
 	},
 }
 
-// perform runs the keepers against a scripted server. The rules judge the run.
-func perform(s *play.Stage, link sim.Link, length time.Duration) *play.Problem {
+// perform runs the keepers against a scripted server. The rules judge the run. One run in
+// twenty lasts longer, to find a keeper that stops asking or becomes careless.
+func perform(s *play.Stage, link sim.Link) *play.Problem {
+	length := time.Minute
+	if largecase.In(s.Config.Seed, 20) {
+		length *= 5
+		s.Config.Budget.Events *= 5
+	}
 	s.Config.Link = link
 	sign := func() int { return 2*s.Rand.IntN(2) - 1 }
 	for id := range sim.ID(keepers) {
@@ -55,20 +61,11 @@ func perform(s *play.Stage, link sim.Link, length time.Duration) *play.Problem {
 	return nil
 }
 
-// drifts lasts longer in one run of twenty, to find a keeper that stops asking.
-func drifts(s *play.Stage) *play.Problem {
-	if largecase.In(s.Config.Seed, 20) {
-		s.Config.Budget.Events *= 5
-		return perform(s, calm, 5*time.Minute)
-	}
-	return calmMinute(s)
-}
+func calmRun(s *play.Stage) *play.Problem { return perform(s, calm) }
 
-func calmMinute(s *play.Stage) *play.Problem { return perform(s, calm, time.Minute) }
-
-// stormyMinute gives one keeper its slow replies in streaks, still three in ten. Chance alone would
+// stormyRun gives one keeper its slow replies in streaks, still three in ten. Chance alone would
 // rarely expose a keeper that asks too seldom, or that believes the best of a few exchanges.
-func stormyMinute(s *play.Stage) *play.Problem {
+func stormyRun(s *play.Stage) *play.Problem {
 	unlucky := sim.ID(1 + s.Rand.IntN(keepers))
 	reply := sim.MessageName{From: Server, To: unlucky}
 	for _, streak := range [...]int{10, 15, 15, 15, 15} {
@@ -81,5 +78,5 @@ func stormyMinute(s *play.Stage) *play.Problem {
 			s.Config.Decisions = append(s.Config.Decisions, sim.Decision{Message: reply, Delays: []time.Duration{s.Rand.Duration(delay)}})
 		}
 	}
-	return perform(s, storm, time.Minute)
+	return perform(s, storm)
 }

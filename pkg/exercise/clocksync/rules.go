@@ -112,7 +112,7 @@ func wrongClock(s *play.Stage, id sim.ID, at, off time.Duration, made []correcti
 func judgeCorrections(made []correction, at time.Duration) (symptom string, cause uint64, reason string) {
 	last := made[len(made)-1]
 	switch {
-	case last.miss() > Close/2:
+	case last.miss() > Close || last.miss() > Close/2 && at >= last.at+last.over:
 		return "wrong", last.step, fmt.Sprintf("and its last correction was wrong by %v", short(last.miss()))
 	case at >= last.at+last.over:
 		return "overdue", last.step, fmt.Sprintf("and a correction is overdue, because the last one began %v ago", short(at-last.at))
