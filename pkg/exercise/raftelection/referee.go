@@ -46,7 +46,7 @@ type referee struct {
 	promised   ballot // the latest vote that another server has heard of
 	promisedIn uint64 // the step of that vote
 	led        uint64 // the latest term in which it was elected
-	excused    bool   // it won during a pre-vote, and the task does not say what happens then
+	excused    bool   // it uses pre-votes, and the task does not say what must happen in this case
 	boot
 }
 
@@ -218,6 +218,9 @@ func (r *referee) sent(to sim.ID, message any) {
 		}
 	default:
 		r.preVote = r.at + roundTrip
+		if to != r.Student && r.Trial.Role(to) == "Server" { // unlike an actor, it may answer late or refuse
+			r.excused = true
+		}
 	}
 }
 

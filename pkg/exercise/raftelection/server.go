@@ -168,6 +168,10 @@ func memory(s *play.Stage) *play.Problem {
 		c.reboot(1)
 		c.tell(c.request(c.current), p[1], p[2], p[3], p[0])
 	}
+	if s.Config.Seed%4 == 0 { // in the very first term, with an empty log
+		s.Reboot(s.Student)
+		recall(0, func() { c.tell(RequestVote{Term: 1}, p[0]) })
+	}
 	for effects := range 8 {
 		recall(effects, func() { c.tell(c.request(max(t, c.current+1)), p[0]) })
 		recall(effects, func() { c.awaitCandidacy() })
