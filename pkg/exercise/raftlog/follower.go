@@ -43,10 +43,13 @@ func entries(first int, terms ...uint64) (list []Entry) {
 	return list
 }
 
-// match sends entries that fit the follower's log and others that do not.
+// match sends entries that fit the follower's log and others that do not. In the first term, the
+// follower has voted for a loser, so an answer that holds this against the leader fails there.
 func match(s *play.Stage) *play.Problem {
 	h := startFollower(s)
+	h.term++
 	t := h.term
+	h.askVote(h.actor(t+1), t)
 	h.tell(AppendEntries{t, 0, 0, entries(10, 1, 1, 2), 0})
 	h.tell(AppendEntries{t, 4 + s.Rand.Uint64N(2), 2, entries(60, t), 0})
 	h.tell(AppendEntries{t - 1, 3, 2, entries(50, t-1), 0})

@@ -66,7 +66,7 @@ func (h *history) improvise() *play.Problem {
 			h.elect()
 		case n < 5:
 			for range 1 + h.Rand.IntN(3) {
-				h.log = append(slices.Clip(h.log), Entry{Term: h.term, Command: 1 + h.Rand.IntN(2)})
+				h.log = append(slices.Clip(h.log), Entry{Term: h.term, Command: h.Rand.IntN(2)})
 			}
 		case n < 6 && h.committed > 0 && h.log[len(h.log)-1].Term == h.term:
 			h.committed = max(h.committed, len(h.log)-h.Rand.IntN(4))

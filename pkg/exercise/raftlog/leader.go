@@ -74,8 +74,8 @@ func (c *cluster) propose(command int, wait time.Duration) {
 }
 
 // repair gives each follower a log that differs from the leader's from some entry on. With every
-// other seed, messages get lost until shortly before the end. With the others, the logs are
-// longer, and either commands keep coming or late refusals follow the repair.
+// other seed, the leader is cut off at first, and then messages get lost for a second. With the
+// others, the logs are longer, and either commands keep coming or late refusals follow the repair.
 func repair(s *play.Stage) *play.Problem {
 	lossy, loaded := s.Config.Seed%2 == 0, s.Config.Seed%4 == 3
 	log := entries(10, 1, 1, 2, 4, 4, 4, 4, 4, 4)
@@ -84,22 +84,24 @@ func repair(s *play.Stage) *play.Problem {
 	}
 	c := startLeader(s, log, 2, len(log), 1, s.Rand.IntN(len(log)), s.Rand.IntN(len(log)))
 	if lossy {
+		s.Cut(s.Student)
+		s.Run(s.Between(0, 2*time.Second))
+		s.Heal()
 		s.SetLinks(sim.Link{Latency: sim.Constant(ms), Loss: 0.2, Duplicate: 0.1})
 	}
-	deadline, kind, load := s.Now()+1400*ms, "unrepaired", ""
+	deadline, kind, load := s.Now()+1500*ms, "unrepaired", ""
 	c.propose(50, ms)
 	last := uint64(len(observe(s).log))
 	isBehind := func(id sim.ID) bool { return c.agree[id] < last }
 	repaired := func() bool { return !slices.ContainsFunc(c.followers, isBehind) }
-	for loaded && !repaired() && s.Now() < deadline && !s.Failed() {
+	for loaded && !repaired() && s.Now() < deadline-100*ms && !s.Failed() {
 		kind, load = "unrepaired under load", " with a new command every 2 ms"
 		c.propose(52, 2*ms)
 	}
-	if !s.Within(deadline-s.Now(), repaired) {
+	if lossy && !s.Within(time.Second, repaired) {
 		s.SetLinks(sim.Link{Latency: sim.Constant(ms)})
 	}
-	s.Within(100*ms, repaired)
-	if !repaired() {
+	if s.Within(max(0, deadline-s.Now()), repaired); !repaired() {
 		behind := c.followers[slices.IndexFunc(c.followers, isBehind)]
 		heard := backtrack.Last(s.Events(), func(e sim.Event) bool { return e.Kind == sim.EventDeliver && e.Peer == behind })
 		p := s.Accuse(s.Now(), kind, "has led for 1.5 seconds%s, but has not brought the log of S%d up to date. Expected matching entries: %d. Yours: %d.",

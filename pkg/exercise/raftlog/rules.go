@@ -25,7 +25,7 @@ var rules = []play.Rule{
 	{From: "apply", Watch: eachTurn(appliesWhatMatches),
 		Says: "A follower applies an entry immediately when it learns that the entry is committed, but only if it knows the entry to match the leader's."},
 	{From: "repair", Watch: eachTurn(sendsWhatIsLacking),
-		Says: "Only a leader sends its entries, and it stops sending those that a follower has confirmed. It acts only on replies of its current term."},
+		Says: "Only a leader sends its entries, with the index and the term of the entry before them. It stops sending those that a follower has confirmed. It acts only on replies of its current term."},
 	{From: "commit", Watch: eachTurn(commitsWithMajority),
 		Says: "The leader applies an entry as soon as three servers, including itself, have it. Its later messages announce that in Commit."},
 	{From: "old-terms", Watch: eachTurn(countsOwnTerm),
@@ -205,7 +205,9 @@ func (m moment) occasion() string {
 
 func commitsWithMajority(m moment) *play.Problem {
 	w := m.after
-	if n := m.claimed(); n > max(w.allowed, w.copied()) {
+	if n := m.claimed(); n > max(w.allowed, w.copied(), w.applied) {
+		return m.accuse("overstated", "sent an AppendEntries with Commit %d, although fewer than two followers have confirmed that entry in this term.", n)
+	} else if n > max(w.allowed, w.copied()) {
 		return m.accuse("minority", "committed entry %d %s, although fewer than two followers have confirmed it in this term.", n, m.occasion())
 	}
 	if w.leads && w.applied < w.due {

@@ -1,6 +1,8 @@
 package raftlog
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
 	"time"
 
@@ -9,7 +11,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// witness is what the messages of a run show about the student's server.
+// witness is what the messages of a run show about a server.
 type witness struct {
 	tenure
 	log      []Entry
@@ -45,26 +47,22 @@ type confirmation struct {
 	index uint64
 }
 
-// moment is one turn of the student's server, with what was known before it and is known after it.
+// moment is one turn of a server that runs the student's code, with what was known before it and is known after it.
 type moment struct {
 	turns.Turn
-	stage         *play.Stage
 	before, after *witness
 }
 
 // accuse returns a problem that blames this turn. Its sentence begins with the server's name.
 func (m moment) accuse(kind, format string, args ...any) *play.Problem {
-	return m.stage.Accuse(m.At, kind, format, args...).Blame(m.Node, m.Step)
+	return play.Wrong(m.At, kind, "S%d %s", m.Node+1, fmt.Sprintf(format, args...)).Blame(m.Node, m.Step)
 }
 
 // eachTurn makes a rule's Watch from a function that judges one turn.
 func eachTurn(judge func(moment) *play.Problem) func(*play.Stage) *play.Problem {
 	return func(s *play.Stage) *play.Problem {
-		var before, after witness
-		for t := range turns.Of(s.Events(), s.Student) {
-			before = after
-			after.learn(t)
-			if p := judge(moment{t, s, &before, &after}); p != nil {
+		for _, m := range play.Once(s, moments) {
+			if p := judge(m); p != nil {
 				return p
 			}
 		}
@@ -72,7 +70,25 @@ func eachTurn(judge func(moment) *play.Problem) func(*play.Stage) *play.Problem 
 	}
 }
 
-// observe returns what the run has shown so far.
+// moments returns those of the run, in order.
+func moments(s *play.Stage) (list []moment) {
+	for id := range sim.ID(servers) {
+		if s.Trial.Role(id) != "Server" {
+			continue
+		}
+		before := &witness{}
+		for t := range turns.Of(s.Events(), id) {
+			after := new(*before)
+			after.learn(t)
+			list = append(list, moment{t, before, after})
+			before = after
+		}
+	}
+	slices.SortStableFunc(list, func(a, b moment) int { return cmp.Compare(a.Step, b.Step) })
+	return list
+}
+
+// observe returns what the run has shown about the student's server so far.
 func observe(s *play.Stage) (w witness) {
 	for t := range turns.Of(s.Events(), s.Student) {
 		w.learn(t)
