@@ -133,9 +133,11 @@ func (w *Workshop) build(ctx context.Context, s Source, types []string, code []b
 	return os.ReadFile(filepath.Join(dir, "out.wasm"))
 }
 
-// guestEnv is the environment in which Go's tools build a guest. It has nothing of ours.
-func (w *Workshop) guestEnv(temp string) []string {
-	return []string{"GOOS=wasip1", "GOARCH=wasm", "GOEXPERIMENT=" + guestExperiments[w.release], "TMPDIR=" + temp, "PATH=/nowhere"}
+// guestEnv is the environment in which Go's tools build a guest in dir. It has nothing of ours.
+// PWD keeps their paths equal to ours if the clone is reached through a symbolic link.
+func (w *Workshop) guestEnv(dir string) []string {
+	return []string{"GOOS=wasip1", "GOARCH=wasm", "GOEXPERIMENT=" + guestExperiments[w.release],
+		"PWD=" + dir, "TMPDIR=" + dir, "PATH=/nowhere"}
 }
 
 // run runs the compiler or the linker in dir, with so much time of a processor.
