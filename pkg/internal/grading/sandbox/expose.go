@@ -17,7 +17,7 @@ const (
 )
 
 // expose exports a module's mutable globals, so that an instance can be made a
-// copy of another one. Go's linker exports none. It also shortens the jumps, and joins the data segments.
+// copy of another one. Go's linker exports none. It also joins the data segments.
 func expose(wasm []byte) ([]byte, error) {
 	var mutable []uint64
 	return RewriteModule(wasm, func(id byte, body []byte) (_ []byte, err error) {
@@ -26,8 +26,6 @@ func expose(wasm []byte) ([]byte, error) {
 			mutable, err = mutableGlobals(body)
 		case exportSection:
 			body = addExports(body, mutable)
-		case codeSection:
-			body = shortenJumps(body)
 		case dataSection:
 			body = joinSegments(body)
 		}
@@ -79,4 +77,63 @@ func joinSegments(body []byte) []byte {
 	}
 	out := []byte{1, 0, 0x41, 0, 0x0b} // one active segment, at i32.const 0
 	return append(binary.AppendUvarint(out, uint64(len(image))), image...)
+}
+
+// leb reads WebAssembly's variable-length numbers.
+type leb struct {
+	data []byte
+	err  error
+}
+
+func (l *leb) byte() byte {
+	if len(l.data) == 0 {
+		l.err = errModule
+	}
+	if l.err != nil {
+		return 0
+	}
+	b := l.data[0]
+	l.data = l.data[1:]
+	return b
+}
+
+func (l *leb) unsigned() uint64 {
+	n, size := binary.Uvarint(l.data)
+	if size <= 0 || n > 1<<32 {
+		l.err = errModule
+	}
+	if l.err != nil {
+		return 0
+	}
+	l.data = l.data[size:]
+	return n
+}
+
+func (l *leb) signed() int64 {
+	var n int64
+	for shift := 0; shift < 70; shift += 7 {
+		b := l.byte()
+		n |= int64(b&0x7f) << shift
+		if b&0x80 == 0 {
+			if b&0x40 != 0 {
+				n |= -1 << (shift + 7)
+			}
+			return n
+		}
+	}
+	l.err = errModule
+	return 0
+}
+
+func (l *leb) bytes() []byte {
+	n := l.unsigned()
+	if n > uint64(len(l.data)) {
+		l.err = errModule
+	}
+	if l.err != nil {
+		return nil
+	}
+	b := l.data[:n]
+	l.data = l.data[n:]
+	return b
 }
