@@ -35,7 +35,7 @@ func judgeEvidence(a *bft.Act, e Evidence) *play.Problem {
 	case a.Kind != sim.EventOutput:
 	case !received(a, e.A) || !received(a, e.B):
 		return a.Wrong("invented", "output evidence with a vote that it has not received. A is {%v}, and B is {%v}.", e.A, e.B)
-	case !slashable(e.A, e.B):
+	case conflicts([]Vote{e.A}, e.B) == nil:
 		return a.Wrong("innocent", "output evidence that is not slashable. A is {%v}, and B is {%v}.", e.A, e.B)
 	}
 	return nil
@@ -82,7 +82,7 @@ func judgeVote(a *bft.Act, vote Vote) *play.Problem {
 		return a.Wrong("backwards", "voted %v, although a target must be later than its source.", vote.link())
 	}
 	for e, old := range bft.Said[Vote](a) {
-		if e.Step >= a.Booted && slashable(old, vote) {
+		if e.Step >= a.Booted && conflicts([]Vote{old}, vote) != nil {
 			return a.Wrong(offence(old, vote), "cast a %s: first %v, and then %v.", offence(old, vote), old.link(), vote.link())
 		}
 	}
@@ -92,7 +92,7 @@ func judgeVote(a *bft.Act, vote Vote) *play.Problem {
 // judgeMemory blames the step that sent a vote without saving it.
 func judgeMemory(a *bft.Act, vote Vote) *play.Problem {
 	for e, old := range bft.Said[Vote](a) {
-		if e.Step < a.Booted && vote.Validator == a.Node && slashable(old, vote) {
+		if e.Step < a.Booted && vote.Validator == a.Node && conflicts([]Vote{old}, vote) != nil {
 			p := a.Wrong("forgets: "+offence(old, vote), "cast a %s: first %v, and after a restart %v.", offence(old, vote), old.link(), vote.link())
 			return p.Blame(a.Node, e.Step)
 		}

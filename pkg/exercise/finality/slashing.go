@@ -18,12 +18,8 @@ var slashableCheck = exercise.Check{
 	Expect: "Two different votes of one validator are slashable if their targets are in the same epoch, or if either surrounds the other.",
 }
 
-// slashable reports whether package casper finds two votes slashable.
-func slashable(a, b Vote) bool {
-	return a.Validator == b.Validator && casper.Slashable(a.inCasper(), b.inCasper())
-}
-
-func (v Vote) inCasper() casper.Vote {
+// conflicts returns those of the votes that package casper finds slashable together with v.
+func conflicts(votes []Vote, v Vote) (found []Vote) {
 	checkpoint := func(c Checkpoint) casper.Checkpoint {
 		var digest consensus.Digest
 		for _, b := range []byte(c.Block) {
@@ -31,13 +27,12 @@ func (v Vote) inCasper() casper.Vote {
 		}
 		return casper.Checkpoint{Epoch: c.Epoch, Block: digest}
 	}
-	return casper.Vote{Validator: v.Validator, Source: checkpoint(v.Source), Target: checkpoint(v.Target)}
-}
-
-// conflicts returns those of the votes that are slashable together with v.
-func conflicts(votes []Vote, v Vote) (found []Vote) {
+	vote := func(v Vote) casper.Vote {
+		return casper.Vote{Validator: v.Validator, Source: checkpoint(v.Source), Target: checkpoint(v.Target)}
+	}
+	converted := vote(v)
 	for _, other := range votes {
-		if slashable(other, v) {
+		if other.Validator == v.Validator && casper.Slashable(vote(other), converted) {
 			found = append(found, other)
 		}
 	}
@@ -111,7 +106,7 @@ func pairs(r *sim.Rand, seed uint64) (list []Evidence) {
 func judgeSlashable(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 	outcome, simplest := exercise.Outcome{Passed: true}, len(relations)
 	for _, e := range pairs(sim.NewRand(seed), seed) {
-		want := slashable(e.A, e.B)
+		want := conflicts([]Vote{e.A}, e.B) != nil
 		if i := relation(e, want); i < simplest && exercise.Call[bool](s, "Slashable", e) != want {
 			simplest = i
 			outcome = exercise.Outcome{Symptom: relations[i], Message: fmt.Sprintf("Slashable returned %t, although %s. A is %v, and B is %v.", !want, relations[i], e.A.link(), e.B.link())}
