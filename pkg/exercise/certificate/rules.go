@@ -68,12 +68,7 @@ func judgeDecision(a *bft.Act, m Decided) *play.Problem {
 	if bft.Last[Decided](a).Value != "" {
 		return a.Wrong("decides again", "output Decided a second time.")
 	}
-	most := len(a.Voters(Commit{currentView(a), m.Value}))
-	for _, c := range bft.Heard[Commit](a) {
-		if c.Value == m.Value {
-			most = max(most, len(a.Voters(c)))
-		}
-	}
+	most := bft.MostVoters(a, Commit{currentView(a), m.Value}, func(c Commit) bool { return c.Value == m.Value })
 	if most < bft.Quorum {
 		return a.Wrong("decides without quorum", "decided %q, although it had Commits for that value in one view from only %d of the replicas.", m.Value, most)
 	}

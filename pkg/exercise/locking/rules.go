@@ -115,12 +115,7 @@ func judgeDecision(a *bft.Act, m Decided) *play.Problem {
 			return a.Wrong("decides again", "output Decided a second time.")
 		}
 	}
-	most := len(a.Voters(Precommit{roundOf(a), m.Value}))
-	for _, vote := range bft.Heard[Precommit](a) {
-		if vote.Value == m.Value {
-			most = max(most, len(a.Voters(vote)))
-		}
-	}
+	most := bft.MostVoters(a, Precommit{roundOf(a), m.Value}, func(p Precommit) bool { return p.Value == m.Value })
 	if most < bft.Quorum {
 		return a.Wrong("decides without quorum", "decided %q, although it had precommits for that value in one round from only %d of the validators.", m.Value, most)
 	}

@@ -136,6 +136,18 @@ func (a *Act) Voters(vote any) (voters []sim.ID) {
 	return Distinct(voters)
 }
 
+// MostVoters returns the largest number of [Act.Voters] that one vote has. It considers the
+// vote that the process may have cast itself, and each vote that it has received and that matches.
+func MostVoters[V comparable](a *Act, own V, matches func(V) bool) int {
+	most := len(a.Voters(own))
+	for _, vote := range Heard[V](a) {
+		if matches(vote) {
+			most = max(most, len(a.Voters(vote)))
+		}
+	}
+	return most
+}
+
 // Distinct sorts a list of processes, and removes its repetitions.
 func Distinct(ids []sim.ID) []sim.ID {
 	slices.Sort(ids)
