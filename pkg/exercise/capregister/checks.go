@@ -43,8 +43,6 @@ func ask(s *play.Stage, server sim.ID, at time.Duration, write bool) {
 	s.RequestAt(at, server, message)
 }
 
-func anyServer(s *play.Stage) sim.ID { return sim.ID(s.Rand.IntN(Servers)) }
-
 func shuffled(s *play.Stage) []sim.ID {
 	return slices.Insert(s.Others(), s.Rand.IntN(Servers), s.Student)
 }
@@ -62,7 +60,7 @@ func divide(s *play.Stage, few int, from, to time.Duration) (small, large []sim.
 // alternate has random servers write and read in turn.
 func alternate(s *play.Stage, n int, from, every time.Duration) {
 	for i := range n {
-		ask(s, anyServer(s), from+time.Duration(i)*every, i%2 == 0)
+		ask(s, s.AnyServer(), from+time.Duration(i)*every, i%2 == 0)
 	}
 }
 
@@ -129,7 +127,7 @@ func always(s *play.Stage) *play.Problem {
 	const n, step = 30, 2500 * ms / 30
 	divide(s, 1+s.Rand.IntN(2), 200*ms, 3000*ms)
 	for i := range time.Duration(n) {
-		ask(s, anyServer(s), i*step+s.Between(0, step), s.Rand.Bool(0.5))
+		ask(s, s.AnyServer(), i*step+s.Between(0, step), s.Rand.Bool(0.5))
 	}
 	serve(s, "AP", atOnce)
 	return nil
@@ -146,7 +144,7 @@ func heal(s *play.Stage) *play.Problem {
 		at := time.Duration(300+500*i) * ms
 		ask(s, small[0], at, true)
 		ask(s, large[0], at, true)
-		ask(s, anyServer(s), at+200*ms, false)
+		ask(s, s.AnyServer(), at+200*ms, false)
 	}
 	for id := range sim.ID(Servers) {
 		ask(s, id, calm+time.Duration(id)*10*ms, false)
@@ -165,7 +163,7 @@ func heal(s *play.Stage) *play.Problem {
 // last leaves a little pause before each operation, in which news may spread.
 func last(s *play.Stage) *play.Problem {
 	for i := range 30 {
-		ask(s, anyServer(s), time.Duration(i)*40*ms, s.Rand.Bool(0.5))
+		ask(s, s.AnyServer(), time.Duration(i)*40*ms, s.Rand.Bool(0.5))
 	}
 	list := serve(s, "AP", atOnce)
 	heard := slices.ContainsFunc(list, func(o sim.Operation) bool {

@@ -60,10 +60,10 @@ func agree(s *play.Stage) *play.Problem {
 	d.Tell(Commit{0, "red"}, last)
 	d.Reacts("three Commits, counting its own", Decided{"red"})
 	d.Hears(Commit{0, "red"}, faulty)
-	if s.Config.Seed%4 == 1 && bft.Passed(s) {
+	if s.Config.Seed%4 == 1 && s.Passed() {
 		votesFirst(newDialogue(s, early))
 	}
-	if largecase.In(s.Config.Seed, 12) && bft.Passed(s) {
+	if largecase.In(s.Config.Seed, 12) && s.Passed() {
 		flood(newDialogue(s, s.Other(s.Rand.IntN(Replicas))))
 	}
 	return s.Problem
@@ -155,7 +155,7 @@ func lead(s *play.Stage) *play.Problem {
 func follow(s *play.Stage) *play.Problem {
 	falseViews(newDialogue(s, s.Student))
 	for _, me := range s.Others()[:2] {
-		if bft.Passed(s) {
+		if s.Passed() {
 			bft.Play(s, func(lies *bft.Liar) { converse(s, lies, me) })
 		}
 	}
@@ -224,7 +224,7 @@ func together(s *play.Stage) *play.Problem {
 		chatter(cast)
 		unsettle(s)
 	case 1:
-		liar = sim.ID(s.Rand.IntN(Replicas)) // it stays silent
+		liar = s.AnyServer() // it stays silent
 		unsettle(s)
 	case 2:
 		equivocate(cast, s.Rand)

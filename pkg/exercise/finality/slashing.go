@@ -7,7 +7,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/consensus"
 	"github.com/faultline-go/faultline/pkg/consensus/casper"
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/exercise/internal/bft"
 	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -173,7 +172,7 @@ func history(r *sim.Rand, ids []sim.ID, epochs int) (votes []Vote) {
 // show forwards votes to a validator one at a time, some of them twice, in a new run. The last
 // of the ids is its own, since a second machine may have its key.
 func show(s *play.Stage, votesBy func(ids []sim.ID) []Vote) {
-	if s.Trial != nil && !bft.Passed(s) {
+	if s.Trial != nil && !s.Passed() {
 		return
 	}
 	d := s.Alone(s.Student, "Validator")

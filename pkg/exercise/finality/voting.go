@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/exercise/internal/bft"
 	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -43,7 +42,7 @@ type scene struct {
 
 // playScene plays a scene as a new run, unless an earlier one has failed.
 func playScene(s *play.Stage, name string, me sim.ID, script func(*scene)) {
-	if s.Trial == nil || bft.Passed(s) {
+	if s.Trial == nil || s.Passed() {
 		s.Student = me
 		script(&scene{Dialogue: s.Alone(me, "Validator"), name: name, justified: []Checkpoint{{}}})
 	}
@@ -268,7 +267,7 @@ func survivesCrashes(s *play.Stage) *play.Problem {
 			c.offer(blue(1), blue(largecase.Size/2), blue(largecase.Size), red(largecase.Size+1))
 		})
 	}
-	if s.Config.Seed%12 == 1 && bft.Passed(s) {
+	if s.Config.Seed%12 == 1 && s.Passed() {
 		together(s)
 	}
 	return s.Problem

@@ -35,7 +35,7 @@ var repertoire = play.Repertoire{
 
 func alone(s *play.Stage) *play.Problem {
 	for i := range time.Duration(10) {
-		s.RequestAt(10*i*ms+s.Between(0, 5*ms), stamping.AnyProcess(s), Work{})
+		s.RequestAt(10*i*ms+s.Between(0, 5*ms), s.AnyServer(), Work{})
 	}
 	return perform(s)
 }
@@ -43,7 +43,7 @@ func alone(s *play.Stage) *play.Problem {
 // chain has one letter in flight at a time: its receiver writes the next.
 func chain(s *play.Stage) *play.Problem {
 	s.Config.Link.Latency = sim.Uniform(5*ms, 15*ms)
-	holder := stamping.AnyProcess(s)
+	holder := s.AnyServer()
 	for i := range time.Duration(10) {
 		next := stamping.AnyPeer(s, holder)
 		s.RequestAt(10*ms+20*i*ms, holder, Write{next})
@@ -64,7 +64,7 @@ func crossing(s *play.Stage) *play.Problem {
 // them begins far ahead of the others.
 func traffic(s *play.Stage, end time.Duration) *play.Problem {
 	if largecase.In(s.Config.Seed, 20) {
-		busy := stamping.AnyProcess(s)
+		busy := s.AnyServer()
 		for range 300 {
 			s.RequestAt(ms, busy, Work{})
 		}
@@ -93,7 +93,7 @@ func restart(s *play.Stage) *play.Problem {
 // so it is ahead by more than any number of stamps that a process reserves on its disk.
 func leap(s *play.Stage) *play.Problem {
 	s.Config.Link.Latency = sim.Constant(5 * ms)
-	writer := stamping.AnyProcess(s)
+	writer := s.AnyServer()
 	reader := stamping.AnyPeer(s, writer)
 	for i := range time.Duration(3) {
 		s.RequestAt((10+30*i)*ms, writer, Work{})

@@ -33,7 +33,7 @@ type conversation struct {
 
 // converse plays a conversation as a new run, unless the run so far has failed.
 func converse(s *play.Stage, crashes bool) *play.Problem {
-	if bft.Passed(s) {
+	if s.Passed() {
 		bft.Play(s, func(lies *bft.Liar) { playRounds(s, lies, crashes) })
 	}
 	return s.Problem

@@ -179,7 +179,7 @@ func thirdPrecommit(s *play.Stage, lies *bft.Liar) {
 
 // large plays a scene with many votes as a new run, for one seed in twelve.
 func large(s *play.Stage, perform func(*scene)) {
-	if !largecase.In(s.Config.Seed, 12) || !bft.Passed(s) {
+	if !largecase.In(s.Config.Seed, 12) || !s.Passed() {
 		return
 	}
 	s.Student = s.Other(s.Rand.IntN(Validators))
@@ -238,13 +238,13 @@ func proposes(s *play.Stage) *play.Problem {
 func remembers(s *play.Stage) *play.Problem {
 	seed := s.Config.Seed
 	newScene(s).restart(true, 0)
-	if bft.Passed(s) {
+	if s.Passed() {
 		newScene(s).restart(false, 0)
 	}
-	if bft.Passed(s) {
+	if s.Passed() {
 		newScene(s).restart(seed%2 == 1, 1+int(seed/2%6))
 	}
-	if seed%12 < 3 && bft.Passed(s) {
+	if seed%12 < 3 && s.Passed() {
 		newScene(s).relock(1 + int(seed%3))
 	}
 	return converse(s, true)

@@ -40,7 +40,7 @@ func (s *Stage) ThenAlone(role string, skip func(sim.Event) bool, talk func(*Dia
 	}
 	t := *s
 	t.Config.Requests, t.Config.Faults = nil, nil
-	talk(t.Alone(sim.ID(s.Rand.IntN(s.Config.Nodes)), role))
+	talk(t.Alone(s.AnyServer(), role))
 	if t.Failed() {
 		*s = t
 	}

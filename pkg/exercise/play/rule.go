@@ -54,6 +54,12 @@ func (s *Stage) ApplyRules() {
 	}
 }
 
+// Passed applies the rules to a run that is over, and reports whether another run may follow.
+func (s *Stage) Passed() bool {
+	s.ApplyRules()
+	return !s.Failed()
+}
+
 // Once returns what read finds in the run so far. The rules of a check share one result
 // of each type, so they must not change it.
 func Once[T any](s *Stage, read func(*Stage) T) T {

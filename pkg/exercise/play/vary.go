@@ -30,6 +30,9 @@ func (s *Stage) Stagger(most time.Duration) {
 	}
 }
 
+// AnyServer is a random server.
+func (s *Stage) AnyServer() sim.ID { return sim.ID(s.Rand.IntN(s.Config.Nodes)) }
+
 // Other is the nth server after the student's, in a circle. Other(0) is the student's.
 func (s *Stage) Other(n int) sim.ID { return (s.Student + sim.ID(n)) % sim.ID(s.Config.Nodes) }
 

@@ -107,7 +107,7 @@ func thenLarge(s *play.Stage, scene func(*play.Stage)) *play.Problem {
 	if !largecase.In(s.Config.Seed, 12) {
 		return s.Problem
 	}
-	if s.ApplyRules(); !s.Failed() {
+	if s.Passed() {
 		scene(s)
 	}
 	return s.Problem

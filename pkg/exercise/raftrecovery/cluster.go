@@ -75,7 +75,7 @@ func lagging(s *play.Stage) *play.Problem {
 func storm(s *play.Stage) *play.Problem {
 	c := startFive(s)
 	for range 15 {
-		id, other := sim.ID(s.Rand.IntN(servers)), sim.ID(s.Rand.IntN(servers))
+		id, other := s.AnyServer(), s.AnyServer()
 		switch s.Rand.IntN(4) {
 		case 0:
 			s.Crash(id)

@@ -80,7 +80,7 @@ func promise(s *play.Stage) *play.Problem {
 
 // longLog is a new run in which the server confirms many entries that are not committed, and crashes.
 func longLog(s *play.Stage) {
-	if s.ApplyRules(); s.Failed() {
+	if !s.Passed() {
 		return
 	}
 	h := startFollower(s)

@@ -42,12 +42,10 @@ func say(s *play.Stage, at time.Duration, by sim.ID) string {
 	return text
 }
 
-func anyProcess(s *play.Stage) sim.ID { return sim.ID(s.Rand.IntN(processes)) }
-
 // everybody gives each text time to be delivered before the next one.
 func everybody(s *play.Stage) *play.Problem {
 	for i := range time.Duration(3) {
-		say(s, 10*ms+350*i*ms, anyProcess(s))
+		say(s, 10*ms+350*i*ms, s.AnyServer())
 	}
 	keepOrder(s)
 	open(s)
@@ -64,7 +62,7 @@ func order(s *play.Stage) *play.Problem {
 
 // quiet has one process speak a few times in a row.
 func quiet(s *play.Stage) *play.Problem {
-	id := anyProcess(s)
+	id := s.AnyServer()
 	for i := range time.Duration(4) {
 		say(s, 10*ms+i*s.Between(2*ms, 42*ms), id)
 	}
@@ -90,9 +88,9 @@ func speakAtOnce(s *play.Stage) {
 		say(s, s.Between(30*ms, 40*ms), id)
 	}
 	for at := 50 * ms; at < speaking; at += s.Between(20*ms, 60*ms) {
-		say(s, at, anyProcess(s))
+		say(s, at, s.AnyServer())
 	}
-	say(s, 2*speaking, anyProcess(s))
+	say(s, 2*speaking, s.AnyServer())
 }
 
 // keepOrder gives each link a constant latency, so that its letters keep their

@@ -39,7 +39,7 @@ func rounds(s *play.Stage, fifo bool) {
 			setDelay(s, i/processes, i%processes, 2*ms<<s.Rand.IntN(7), fifo)
 		}
 		for range 2 + s.Rand.IntN(4) {
-			say(s, s.Now(), anyProcess(s))
+			say(s, s.Now(), s.AnyServer())
 			s.Run(s.Between(0, ms<<s.Rand.IntN(6)))
 		}
 		if !awaitDelivery(s) {
@@ -51,7 +51,7 @@ func rounds(s *play.Stage, fifo bool) {
 // holdBack delays one letter for seconds, while its sender broadcasts so many texts, and its
 // receiver a few. It reports whether all were delivered.
 func holdBack(s *play.Stage, fifo bool, texts int) bool {
-	from := anyProcess(s)
+	from := s.AnyServer()
 	to := (from + 1 + sim.ID(s.Rand.IntN(processes-1))) % processes
 	setDelay(s, from, to, 6*time.Second, fifo)
 	for i := range texts {
@@ -111,7 +111,7 @@ func clockJumps(s *play.Stage) {
 // timer never fires if each text sets it again.
 func stream(s *play.Stage, fifo bool) {
 	s.SetLinks(sim.Link{Latency: sim.Constant(100 * ms), FIFO: fifo})
-	id, began := anyProcess(s), s.Now()
+	id, began := s.AnyServer(), s.Now()
 	first := say(s, began, id)
 	for range 450 {
 		s.Run(4 * ms)

@@ -111,7 +111,7 @@ func sameCopies(a, b copyList) bool {
 // traffic has all processes work and write at random. The rules judge the run.
 func traffic(s *play.Stage) *play.Problem {
 	if largecase.In(s.Config.Seed, 20) { // one process begins far ahead of the others
-		busy := stamping.AnyProcess(s)
+		busy := s.AnyServer()
 		for range largecase.Size {
 			s.RequestAt(ms, busy, Work{})
 		}

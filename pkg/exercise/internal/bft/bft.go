@@ -31,15 +31,9 @@ func Play(s *play.Stage, scene func(*Liar)) {
 		return
 	}
 	s.Problem = nil
-	if Passed(s) {
+	if s.Passed() {
 		scene(&Liar{values: map[any][]string{}, consistent: true})
 	}
-}
-
-// Passed applies the rules to a run that is over, and reports whether another run may follow.
-func Passed(s *play.Stage) bool {
-	s.ApplyRules()
-	return !s.Failed()
 }
 
 // Casts notes a vote of the liar, and reports whether to deliver it.

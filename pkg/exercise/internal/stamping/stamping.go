@@ -93,16 +93,13 @@ func OneLetter[W ~struct{ To sim.ID }](s *play.Stage) *play.Problem {
 // Traffic plans random requests until end. One in three is work, and the others are a W to write to a peer.
 func Traffic[W ~struct{ To sim.ID }](s *play.Stage, work any, end time.Duration) {
 	for at := time.Millisecond; at < end; at += s.Between(time.Millisecond, 12*time.Millisecond) {
-		if id := AnyProcess(s); s.Rand.IntN(3) == 0 {
+		if id := s.AnyServer(); s.Rand.IntN(3) == 0 {
 			s.RequestAt(at, id, work)
 		} else {
 			s.RequestAt(at, id, W{AnyPeer(s, id)})
 		}
 	}
 }
-
-// AnyProcess returns a random process.
-func AnyProcess(s *play.Stage) sim.ID { return sim.ID(s.Rand.IntN(s.Config.Nodes)) }
 
 // AnyPeer returns a random process other than id.
 func AnyPeer(s *play.Stage, id sim.ID) sim.ID {
