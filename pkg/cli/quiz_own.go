@@ -94,12 +94,9 @@ func (f quizFlags) writeOwn(cmd *cobra.Command, h setup.Home, plan coursefile.Co
 	if err != nil {
 		return err
 	}
-	if len(e.Roles) > 0 && !verdict.Ready(ctx, clone, []*exercise.Exercise{e}) {
-		fmt.Fprintln(stderr, "Compiling the grader. This happens once and takes up to a minute.")
-	}
 	// Without the handout, questions may also be about lines that the student was given.
 	given, _ := codeOf(collect.Submission{Path: filepath.Join(clone, release.ExerciseDir, e.Name+release.NotebookFile)}, e)
-	examiner, err := oral.Open(ctx, clone, e, given, f.secret)
+	examiner, err := oral.Open(ctx, clone, e, given, f.secret, compilingNotice(stderr))
 	if err != nil {
 		return err
 	}

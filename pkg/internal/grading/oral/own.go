@@ -43,12 +43,14 @@ type Examiner struct {
 // Open prepares the packages that submissions import. Root is the folder of our go.mod.
 // The handout is the exercise's code as students get it; questions are about the other lines.
 // The words are the course's secret, without which students could work out their pages in advance.
-func Open(ctx context.Context, root string, e *exercise.Exercise, handout []byte, words string) (*Examiner, error) {
+// Open calls compiling before it builds anything, unless that is nil.
+func Open(ctx context.Context, root string, e *exercise.Exercise, handout []byte, words string, compiling func()) (*Examiner, error) {
 	if len(e.Roles) == 0 {
 		return nil, fmt.Errorf("%s has no node, so there are no events to ask about", e.Name)
 	}
 	workshop, err := sandbox.Open(ctx, root)
 	if err == nil {
+		workshop.Compiling = compiling
 		err = workshop.Warm(ctx, e.Package)
 	}
 	if err != nil {

@@ -77,7 +77,7 @@ func codeIn(t *testing.T, folder string, e *exercise.Exercise) []byte {
 
 func ask(t *testing.T, e *exercise.Exercise, student string, code []byte) Sheet {
 	t.Helper()
-	x, err := Open(t.Context(), root, e, codeIn(t, layout.Blank, e), "four words for tests")
+	x, err := Open(t.Context(), root, e, codeIn(t, layout.Blank, e), "four words for tests", nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -48,12 +48,6 @@ func (w *Workshop) Warm(ctx context.Context, packages ...string) error {
 	return WriteWhole(w.stamp(packages), []byte(sources+"\n"+w.warmed))
 }
 
-// IsWarm says whether Warm has nothing to build.
-func (w *Workshop) IsWarm(packages ...string) bool {
-	_, ok := w.stored(packages, w.Sources(packages...))
-	return ok
-}
-
 // stored returns the list of packages that Warm has stored, and whether it is for these sources
 // and all its files are there.
 func (w *Workshop) stored(packages []string, sources string) (list string, ok bool) {

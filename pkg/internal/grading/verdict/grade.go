@@ -78,15 +78,6 @@ func OpenWithNotice(ctx context.Context, root string, exercises []*exercise.Exer
 		solutions: solutions{dir: filepath.Join(root, "solutions")}, version: bundle.Running(root).String()}, nil
 }
 
-// Ready says whether Open has nothing to build, which takes up to minutes.
-func Ready(ctx context.Context, root string, exercises []*exercise.Exercise) bool {
-	if onlyQuizzes(exercises) {
-		return true
-	}
-	w, err := sandbox.Open(ctx, root)
-	return err == nil && w.IsWarm(packages(exercises)...)
-}
-
 // packages returns the exercises' packages that are among the sources.
 func packages(exercises []*exercise.Exercise) (list []string) {
 	for _, e := range exercises {
