@@ -9,13 +9,14 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
+	"github.com/faultline-go/faultline/pkg/lab/program"
 )
 
-// lostHandlers returns the handlers that the blank exercise declares and the notebook does not. Such
+// lostHandlers returns the handlers that the blank exercise declares and the graded cells do not. Such
 // code still compiles, because an embedded lesson.Idle supplies handlers that do nothing.
-func (g *Grader) lostHandlers(n *notebook.Notebook, e *exercise.Exercise) (lost []string) {
+func (g *Grader) lostHandlers(graded []program.GradedCell, e *exercise.Exercise) (lost []string) {
 	blank, declared := g.blankFunctions(e.Name), map[string]string{}
-	for _, c := range gradedCells(n, e) {
+	for _, c := range graded {
 		maps.Copy(declared, functionsIn(&notebook.Cell{Type: notebook.Code, Source: c.Source}))
 	}
 	for _, role := range e.Roles {

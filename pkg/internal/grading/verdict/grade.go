@@ -131,11 +131,12 @@ func (g *Grader) one(ctx context.Context, s collect.Submission, known memory) Ve
 
 // annotate adds what the checks do not say about a notebook.
 func (g *Grader) annotate(r *Verdict, n *notebook.Notebook, e *exercise.Exercise) {
+	graded := gradedCells(n, e)
 	if len(r.Checks) > 0 {
-		r.noteCells(readCells(n, e))
+		r.noteCells(parsed(graded))
 	}
 	if r.Error == "" && !r.Full() {
-		if lost := g.lostHandlers(n, e); len(lost) > 0 {
+		if lost := g.lostHandlers(graded, e); len(lost) > 0 {
 			r.AddNote(fmt.Sprintf("No code cell declares `%s`, so those events are ignored. %s", strings.Join(lost, "` or `"), restoreCell))
 		}
 	}
