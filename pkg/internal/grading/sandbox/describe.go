@@ -32,7 +32,7 @@ func (p *Program) debug(ctx context.Context, e *exercise.Exercise, solution exer
 	f := *p.failed
 	v := p.replay(e, solution, f)
 	if o.Lean && p.departed { // describing needs one of the cold functions
-		whole, err := loadFile(ctx, o.WASM, o.Compiled, nil)
+		whole, err := loadFile(ctx, o.WASM, o.Compiled)
 		if err != nil {
 			return err
 		}

@@ -112,14 +112,18 @@ func helpJudge(exercises []*exercise.Exercise) error {
 	if err != nil {
 		return err
 	}
-	p, err := loadFile(ctx, o.WASM, o.Compiled, o.lean)
+	wasm, err := os.ReadFile(o.WASM)
+	if err != nil {
+		return err
+	}
+	p, err := Load(ctx, o.lean(wasm), o.Compiled)
 	if err != nil {
 		return err
 	}
 	p.box = box
 	s := exercise.Submission{Nodes: p.Nodes(e.Roles), Codes: p.Codes(e.Functions)}
 	if o.Solution != "" {
-		solution, err := loadFile(ctx, o.Solution, o.CompiledSolution, nil)
+		solution, err := loadFile(ctx, o.Solution, o.CompiledSolution)
 		if err != nil {
 			return fmt.Errorf("the solution: %v", err) // which is no fault of the submission's
 		}
@@ -131,13 +135,10 @@ func helpJudge(exercises []*exercise.Exercise) error {
 	return p.debug(ctx, e, s.Solution, o, answers)
 }
 
-func loadFile(ctx context.Context, path, compiled string, change func([]byte) []byte) (*Program, error) {
+func loadFile(ctx context.Context, path, compiled string) (*Program, error) {
 	wasm, err := os.ReadFile(path)
 	if err != nil {
 		return nil, err
-	}
-	if change != nil {
-		wasm = change(wasm)
 	}
 	return Load(ctx, wasm, compiled)
 }
