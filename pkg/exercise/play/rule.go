@@ -4,6 +4,9 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/exercise"
 )
 
 // Rule is one demand of an exercise's text. It knows no scene, and judges the runs of
@@ -39,9 +42,11 @@ func (r Repertoire) rulesOf(i int) (rules []Rule) {
 
 // ApplyRules judges the run so far by the check's rules. The earliest problem counts,
 // because later ones may be its consequences. The stage does this when a play returns, so a
-// play calls it only before it opens another run.
+// play calls it only before it opens another run. A run that has kept the rules is
+// not judged again until it goes on.
 func (s *Stage) ApplyRules() {
-	if s.Trial.Broken() != nil {
+	reached := progress{s.Trial, s.Now(), s.Checksum()}
+	if s.Trial.Broken() != nil || reached == s.cleared {
 		return
 	}
 	s.readings = map[reflect.Type]any{}
@@ -52,6 +57,16 @@ func (s *Stage) ApplyRules() {
 			s.Problem = p
 		}
 	}
+	if s.Problem == nil {
+		s.cleared = reached
+	}
+}
+
+// progress identifies a run, and how far it has come.
+type progress struct {
+	trial    *exercise.Trial
+	now      time.Duration
+	checksum uint64
 }
 
 // Passed applies the rules to a run that is over, and reports whether another run may follow.

@@ -90,6 +90,35 @@ func TestRulesShareAReadingUntilTheRunGoesOn(t *testing.T) {
 	}
 }
 
+func TestARunIsJudgedAgainOnlyIfItHasGoneOn(t *testing.T) {
+	for name, c := range map[string]struct {
+		then func(*Stage)
+		want int
+	}{
+		"nothing happens":   {func(*Stage) {}, 1},
+		"time passes":       {func(s *Stage) { s.Run(time.Second) }, 2},
+		"a server crashes":  {func(s *Stage) { s.Crash(s.Student) }, 2},
+		"another run opens": {func(s *Stage) { s.Talk("Echo", &Cast{}) }, 2},
+	} {
+		judged := 0
+		watch := func(*Stage) *Problem {
+			judged++
+			return nil
+		}
+		scene := func(s *Stage) *Problem {
+			s.Talk("Echo", &Cast{})
+			s.ApplyRules()
+			c.then(s)
+			return nil
+		}
+		r := Repertoire{Config: sim.Config{Nodes: 3}, Scenarios: []Scenario{{Name: "a", Play: scene}}, Rules: []Rule{{From: "a", Watch: watch}}}
+		r.Checks()[0].Run(exercise.Submission{Nodes: nodes}, 1, false)
+		if judged != c.want {
+			t.Errorf("%s: the run was judged %d times, want %d", name, judged, c.want)
+		}
+	}
+}
+
 func TestStaggeredServersStartOnceAtDifferentTimes(t *testing.T) {
 	var starts []time.Duration
 	r := Repertoire{Config: sim.Config{Nodes: 3}, Scenarios: []Scenario{{Play: func(s *Stage) *Problem {
