@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"github.com/faultline-go/faultline/pkg/course"
+	"github.com/faultline-go/faultline/pkg/internal/course/backup"
 	"github.com/faultline-go/faultline/pkg/lab/carry"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 	"github.com/faultline-go/faultline/pkg/lab/program"
@@ -79,7 +80,7 @@ func saveCopiesIn(h setup.Home, path string, stderr io.Writer) error {
 			if err != nil {
 				return err
 			}
-			fmt.Fprintf(stderr, "%s has changed since its code was copied%s\n", old.From, kept)
+			fmt.Fprintf(stderr, "%s has changed since its code was copied%s\n", old.From, savedAs(kept))
 		}
 	}
 	if changed {
@@ -92,7 +93,7 @@ func saveCopiesIn(h setup.Home, path string, stderr io.Writer) error {
 }
 
 // backUpCopy saves a copy's code as the cells of a notebook, where the student can read it.
-func backUpCopy(h setup.Home, copied *carry.Copy) (note string, err error) {
+func backUpCopy(h setup.Home, copied *carry.Copy) (path string, err error) {
 	var n notebook.Notebook
 	for i, source := range copied.Cells {
 		if source != "" {
@@ -103,7 +104,7 @@ func backUpCopy(h setup.Home, copied *carry.Copy) (note string, err error) {
 	if err != nil {
 		return "", err
 	}
-	return keepCopy(h, copied.From, data)
+	return backup.File(h.Course(), copied.From, data)
 }
 
 func isSameFile(a, b string) bool {

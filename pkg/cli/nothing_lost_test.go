@@ -60,7 +60,7 @@ func TestGradingNeverLosesTheCarriedLedger(t *testing.T) {
 	}
 
 	told, notes := gradeBeside(other)
-	backups, _ := filepath.Glob(".faultline/backup/*")
+	backups, _ := filepath.Glob("backups/*.ipynb")
 	if len(backups) != 1 || !strings.Contains(told, backups[0]) || len(notes) != 0 || strings.Contains(readText(t, ownNode), ownHelper) {
 		t.Fatalf("beside a different 20a: the backups are %q, after %q, %q", backups, told, notes)
 	}
@@ -91,7 +91,7 @@ func TestGradingRestoresALostCopy(t *testing.T) {
 
 func TestWithoutABackupTheCarriedLedgerStays(t *testing.T) {
 	h := onASecondComputer(t)
-	putFile(t, ".faultline/backup", "a file in the folder's place")
+	putFile(t, "backups", "a file in the folder's place")
 	copyNotebook(t, "solutions/20a-ledger.ipynb", ownLedger)
 	if err := saveCopies(h, []string{ownNode}, io.Discard); err == nil || !strings.Contains(readText(t, ownNode), ownHelper) {
 		t.Errorf("the ledger was replaced: %v", err)

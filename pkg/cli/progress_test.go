@@ -5,6 +5,7 @@ package cli
 import (
 	"archive/zip"
 	"bytes"
+	"encoding/json"
 	"errors"
 	"io/fs"
 	"os"
@@ -178,17 +179,55 @@ func TestOtherPointsTravel(t *testing.T) {
 	}
 }
 
+func TestResetBacksUpOnlyWhatWasWritten(t *testing.T) {
+	t.Chdir(changedClone(t, "change"))
+	said(t, 0, "reset", firstExercise)
+	blank := readText(t, firstExercise)
+	for name, c := range map[string]struct {
+		change    func(n *notebook.Notebook)
+		isWritten bool
+	}{
+		"a run": {func(n *notebook.Notebook) {
+			n.CodeCells()[0].ExecutionCount = 1
+			n.Cells = append(n.Cells, &notebook.Cell{Type: notebook.Code, ID: "added"})
+		}, false},
+		"a bet": {func(n *notebook.Notebook) {
+			n.Cells[0].Metadata = map[string]any{"faultline_scenes": map[string]any{"Who?": "Ann"}}
+		}, false},
+		"a guess": {func(n *notebook.Notebook) { n.Cells[0].Metadata = map[string]any{"faultline_guess": "twice"} }, true},
+		"a note":  {func(n *notebook.Notebook) { n.Cells[0].Source += " Mine." }, true},
+	} {
+		n, err := notebook.Parse([]byte(blank))
+		if err != nil {
+			t.Fatal(err)
+		}
+		c.change(n)
+		data, _ := n.Bytes()
+		putFile(t, firstExercise, string(data))
+		if s := said(t, 0, "reset", firstExercise); strings.Contains(s, "there is no backup") == c.isWritten {
+			t.Errorf("after %s: %s", name, s)
+		}
+		putFile(t, firstExercise, string(data))
+		var done map[string]string
+		if err := json.Unmarshal([]byte(said(t, 0, "reset", "--json", "--", firstExercise)), &done); err != nil {
+			t.Fatal(err)
+		}
+		kept, isListed := done["backup"]
+		if !isListed || (kept != "") != c.isWritten || c.isWritten && readText(t, kept) != string(data) || readText(t, firstExercise) != blank {
+			t.Errorf("after %s: %q", name, done)
+		}
+	}
+}
+
 func TestResetKeepsABackup(t *testing.T) {
 	t.Chdir(changedClone(t, "change"))
 	const name = "03a-exactly-once"
-	mine, err := os.ReadFile(firstExercise)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if s := said(t, 0, "reset", name); !strings.Contains(s, "was reset; the previous version is saved as .faultline/backup/") {
+	mine := []byte(strings.Replace(readText(t, firstExercise), `"# 03a`, `"# My 03a`, 1))
+	putFile(t, firstExercise, string(mine))
+	if s := said(t, 0, "reset", name); !strings.Contains(s, "was reset; the previous version is saved as backups/") {
 		t.Error(s)
 	}
-	kept, err := filepath.Glob(".faultline/backup/*")
+	kept, err := filepath.Glob("backups/*.ipynb")
 	if err != nil || len(kept) != 1 {
 		t.Fatal(kept, err)
 	}

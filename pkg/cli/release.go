@@ -12,13 +12,12 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/course/backup"
 	"github.com/faultline-go/faultline/pkg/internal/course/handout"
 	"github.com/faultline-go/faultline/pkg/internal/course/quiz"
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
@@ -256,14 +255,14 @@ func writeExercises(cmd *cobra.Command, h setup.Home, files []release.File) erro
 		}
 		kept := ""
 		if err == nil {
-			if kept, err = keepCopy(h, path, old); err != nil {
+			if kept, err = backup.File(h.Course(), path, old); err != nil {
 				return err
 			}
 		}
 		if err := writeNotebook(path, f.Data); err != nil {
 			return err
 		}
-		fmt.Fprintf(cmd.OutOrStdout(), "%s was written%s\n", f.Path, kept)
+		fmt.Fprintf(cmd.OutOrStdout(), "%s was written%s\n", f.Path, savedAs(kept))
 	}
 	return nil
 }
@@ -272,19 +271,12 @@ func howToReset(path string) string {
 	return fmt.Sprintf("to back them up and get the blank exercise, run %s reset %s", exercise.Program(), path)
 }
 
-func keepCopy(h setup.Home, path string, data []byte) (note string, err error) {
-	name := strings.TrimSuffix(filepath.Base(path), release.NotebookFile) + time.Now().Format("-20060102-150405")
-	to := filepath.Join(".faultline", "backup", name+release.NotebookFile)
-	for n := 2; ; n++ { // another backup may have been made in the same second
-		if _, err := os.Lstat(filepath.Join(h.Course(), to)); err != nil {
-			break
-		}
-		to = filepath.Join(".faultline", "backup", fmt.Sprintf("%s-%d%s", name, n, release.NotebookFile))
+// savedAs returns the end of a sentence about a file that was replaced, given the path of its backup, if any.
+func savedAs(kept string) string {
+	if kept == "" {
+		return ""
 	}
-	if err := os.MkdirAll(filepath.Join(h.Own(), "backup"), 0o755); err != nil {
-		return "", err
-	}
-	return "; the previous version is saved as " + to, os.WriteFile(filepath.Join(h.Course(), to), data, 0o644)
+	return "; the previous version is saved as " + kept
 }
 
 func writeNotebook(path string, data []byte) error {

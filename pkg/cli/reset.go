@@ -6,7 +6,6 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -16,17 +15,20 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/course/backup"
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
+	updating "github.com/faultline-go/faultline/pkg/internal/course/update"
 	"github.com/faultline-go/faultline/pkg/internal/text/spelling"
 	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 func newReset() *cobra.Command {
-	return &cobra.Command{
+	var asJSON bool
+	cmd := &cobra.Command{
 		Use:   "reset NAME",
 		Short: "Start an exercise or a lesson over, keeping a backup of your work",
-		Long: `Reset restores an exercise or a lesson to its original state. It keeps a backup
-of your work in .faultline/backup.`,
+		Long: `Reset restores an exercise or a lesson to its original state. If you have
+written in it, your version is kept in the folder backups.`,
 		Example: `  go run . reset 03a-exactly-once
   go run . reset 06-cap`,
 		Args: func(_ *cobra.Command, args []string) error {
@@ -40,30 +42,46 @@ of your work in .faultline/backup.`,
 			if err != nil {
 				return err
 			}
-			return reset(cmd.OutOrStdout(), h, args[0])
+			done, err := reset(h, args[0])
+			if err != nil {
+				return err
+			}
+			if asJSON {
+				return writeIndented(cmd.OutOrStdout(), done)
+			}
+			fmt.Fprintln(cmd.OutOrStdout(), done.sentence)
+			return nil
 		},
 	}
+	cmd.Flags().BoolVar(&asJSON, "json", false, "print the backup's path as JSON")
+	return cmd
 }
 
-func reset(out io.Writer, h setup.Home, arg string) error {
+// restored is what a reset has done.
+type restored struct {
+	Backup   string `json:"backup"` // relative to the course, or empty if none was needed
+	sentence string
+}
+
+func reset(h setup.Home, arg string) (restored, error) {
 	// An exercise's name means its own path, so that a renamed notebook is left alone.
 	// That path also tells which exercise a damaged file is.
 	if e := exerciseAt(h, inCourse(h, arg)); e != nil {
-		return work{e, notebookOf(h, e.Name)}.reset(out, h)
+		return work{e, notebookOf(h, e.Name)}.reset(h)
 	}
 	w, err := meant(h, arg)
 	if err == nil && !isLessonFile(h, arg) {
 		if w.path != arg {
 			w.path = notebookOf(h, w.Name)
 		}
-		return w.reset(out, h)
+		return w.reset(h)
 	}
 	names := lessonNames(h, arg)
 	_, missing := os.Stat(arg)
 	if missing != nil {
 		numbered := lessonsNumbered(h, arg)
 		if len(numbered) > 1 {
-			return fmt.Errorf("several lessons have the number %s: choose from %s", arg, strings.Join(numbered, ", "))
+			return restored{}, fmt.Errorf("several lessons have the number %s: choose from %s", arg, strings.Join(numbered, ", "))
 		}
 		for _, name := range numbered {
 			names = append(names, lessonNames(h, name+release.NotebookFile)...)
@@ -72,16 +90,16 @@ func reset(out io.Writer, h setup.Home, arg string) error {
 	for _, name := range names {
 		path := filepath.Join(h.Course(), name)
 		if fresh := originalLesson(h, name); fresh != nil {
-			return restore(out, h, name, path, fresh)
+			return restore(h, name, path, fresh)
 		}
 		if _, err := os.Stat(path); err == nil {
-			return noOriginal(name)
+			return restored{}, noOriginal(name)
 		}
 	}
 	if missing == nil {
-		return err
+		return restored{}, err
 	}
-	return unknownNotebook(h, arg, err)
+	return restored{}, unknownNotebook(h, arg, err)
 }
 
 // unknownNotebook suggests the lesson or exercise that arg may be a misspelling of.
@@ -109,35 +127,34 @@ func exerciseAt(h setup.Home, name string) *exercise.Exercise {
 	return nil
 }
 
-func (w work) reset(out io.Writer, h setup.Home) error {
+func (w work) reset(h setup.Home) (restored, error) {
 	fresh, err := w.original(h)
 	if err == nil {
 		fresh, err = withPoints(h, w.Exercise, fresh)
 	}
 	if err != nil {
-		return err
+		return restored{}, err
 	}
-	return restore(out, h, w.Name, w.path, fresh)
+	return restore(h, w.Name, w.path, fresh)
 }
 
-// restore puts a fresh notebook at path, after making a backup of what is there.
-func restore(out io.Writer, h setup.Home, name, path string, fresh []byte) error {
+// restore puts a fresh notebook at path, after making a backup of anything that was written there.
+func restore(h setup.Home, name, path string, fresh []byte) (restored, error) {
+	done := restored{sentence: name + " was reset"}
 	old, err := os.ReadFile(path)
-	kept := ""
 	switch {
-	case err == nil && bytes.Equal(old, fresh):
-		fmt.Fprintf(out, "%s is already in its original state\n", name)
-		return nil
-	case err == nil:
-		if kept, err = keepCopy(h, path, old); err != nil {
-			return err
+	case errors.Is(err, fs.ErrNotExist):
+	case err != nil:
+		return restored{}, err
+	case bytes.Equal(old, fresh):
+		return restored{sentence: name + " is already in its original state"}, nil
+	case !updating.HasWriting(path, old, fresh):
+		done.sentence += "; nothing had been written in it, so there is no backup"
+	default:
+		if done.Backup, err = backup.File(h.Course(), path, old); err != nil {
+			return restored{}, fmt.Errorf("%s was not reset, because no backup can be saved: %w", name, err)
 		}
-	case !errors.Is(err, fs.ErrNotExist):
-		return err
+		done.sentence += savedAs(done.Backup)
 	}
-	if err := writeNotebook(path, fresh); err != nil {
-		return err
-	}
-	fmt.Fprintf(out, "%s was reset%s\n", name, kept)
-	return nil
+	return done, writeNotebook(path, fresh)
 }

@@ -152,23 +152,23 @@ func TestResetRestoresALesson(t *testing.T) {
 					if found.read(h, lesson); !strings.Contains(found.Unreadable[0].Remedy, "reset "+lesson) {
 						t.Errorf("the remedy is %q", found.Unreadable[0].Remedy)
 					}
-					var out strings.Builder
-					if err := reset(&out, h, arg); err != nil || readText(t, lesson) != smallLesson {
+					done, err := reset(h, arg)
+					if err != nil || readText(t, lesson) != smallLesson {
 						t.Fatalf("reset %s: %v: %s", arg, err, readText(t, lesson))
 					}
-					if _, backup, _ := strings.Cut(strings.TrimSpace(out.String()), "saved as "); readText(t, backup) != damage+arg {
-						t.Errorf("the backup is wrong: %s", &out)
+					if readText(t, done.Backup) != damage+arg {
+						t.Errorf("the backup is wrong: %+v", done)
 					}
 				}
 			}
-			if backups, _ := filepath.Glob(".faultline/backup/*"); len(backups) != 4 {
+			if backups, _ := filepath.Glob("backups/*.ipynb"); len(backups) != 4 {
 				t.Errorf("the backups are %q", backups)
 			}
 			for number, lesson := range map[string]string{"06": smallLessons[0], "6": smallLessons[0], "13.2": smallLessons[1], "further/13.2": smallLessons[1]} {
 				if err := os.Remove(lesson); err != nil {
 					t.Fatal(err)
 				}
-				if err := reset(new(strings.Builder), h, number); err != nil || readText(t, lesson) != smallLesson {
+				if _, err := reset(h, number); err != nil || readText(t, lesson) != smallLesson {
 					t.Fatalf("reset %s: %v", number, err)
 				}
 			}
@@ -177,7 +177,7 @@ func TestResetRestoresALesson(t *testing.T) {
 			edited := strings.Replace(smallLesson, "{}", `{"mine": 2}`, 1)
 			for file, want := range map[string]string{instructors: smallLesson, renamed: edited} {
 				putFile(t, file, edited)
-				if err := reset(new(strings.Builder), h, file); readText(t, file) != want {
+				if _, err := reset(h, file); readText(t, file) != want {
 					t.Errorf("reset %s gives %v, and leaves %.200s", file, err, readText(t, file))
 				}
 			}
@@ -186,7 +186,7 @@ func TestResetRestoresALesson(t *testing.T) {
 				"00":    "choose from 00-start, 00-tour", "06-cpa": "did you mean 06-cap?", "notebooks/06-cpa.ipynb": "did you mean 06-cap?",
 				"03a-exactly-ocne": "did you mean 03a-exactly-once?", "nonsense": "no lesson or exercise is called",
 			} {
-				if err := reset(new(strings.Builder), h, arg); err == nil || !strings.Contains(err.Error(), want) {
+				if _, err := reset(h, arg); err == nil || !strings.Contains(err.Error(), want) {
 					t.Errorf("reset %s gives %v, want %q", arg, err, want)
 				}
 			}

@@ -47,10 +47,8 @@ func TestWhatIsGraded(t *testing.T) {
 // the copy over, not the exercise's own notebook.
 func TestCopiesOfExercises(t *testing.T) {
 	t.Chdir(changedClone(t, "change"))
-	original, err := os.ReadFile(firstExercise)
-	if err != nil {
-		t.Fatal(err)
-	}
+	original := []byte(strings.Replace(readText(t, firstExercise), `"# 03a`, `"# My 03a`, 1))
+	putFile(t, firstExercise, string(original))
 	const copied = "my week 1 (copy).ipynb"
 	if err := os.WriteFile(copied, original, 0o644); err != nil {
 		t.Fatal(err)
@@ -62,7 +60,7 @@ func TestCopiesOfExercises(t *testing.T) {
 	if err := json.Unmarshal([]byte(said(t, 0, "hint", copied, "--json")), &given); err != nil || len(given.Hints) != 2 || given.Total != 4 {
 		t.Errorf("%+v, %v", given, err)
 	}
-	if s := said(t, 0, "reset", copied); !strings.Contains(s, "was reset; the previous version is saved as .faultline/backup/my week 1 (copy)-") {
+	if s := said(t, 0, "reset", copied); !strings.Contains(s, "was reset; the previous version is saved as backups/my week 1 (copy)-") {
 		t.Error(s)
 	}
 	fresh, _ := os.ReadFile(copied)

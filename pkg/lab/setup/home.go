@@ -37,7 +37,7 @@ type Home struct {
 // Course is the folder that the reader works in.
 func (h Home) Course() string { return cmp.Or(h.Folder, h.Root) }
 
-// Own is where the reader's progress and backups are kept.
+// Own is where the reader's progress is kept.
 func (h Home) Own() string { return filepath.Join(h.Course(), ".faultline") }
 
 // Dir is the folder of all local state.

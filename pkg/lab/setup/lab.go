@@ -19,6 +19,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/course/backup"
 	"github.com/faultline-go/faultline/pkg/internal/source/gorelease"
 )
 
@@ -73,6 +74,9 @@ func Lab(ctx context.Context, h Home, opt LabOptions, out io.Writer) error {
 		var stop func()
 		ctx, stop = signal.NotifyContext(ctx, syscall.SIGHUP)
 		defer stop()
+	}
+	if err := backup.MoveOld(opt.Dir); err != nil {
+		fmt.Fprintf(out, "Some backups stay in .faultline/backup, because they cannot be moved: %v\n", err)
 	}
 	report := h.newReporter(out)
 	if opt.SetUp {

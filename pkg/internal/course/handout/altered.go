@@ -42,7 +42,7 @@ func Altered(dir string) (names []string, err error) {
 }
 
 // belongsToTool reports whether a path is git's history, a Python environment, or a part of the
-// lab's set-up other than its backups of notebooks.
+// lab's set-up other than the backups of earlier releases.
 func belongsToTool(name string) bool {
 	return name == ".git" || name == ".venv" || path.Dir(name) == ".faultline" && path.Base(name) != "backup"
 }

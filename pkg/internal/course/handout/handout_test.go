@@ -72,11 +72,14 @@ func TestAnUpdateKeepsTheStudentsWork(t *testing.T) {
 	}
 	want := maps.Clone(latest)
 	maps.Copy(want, work)
-	want["notebooks/01-x.ipynb"], want["my-lessons/01-x.ipynb"] = text("x2"), text("my x")
+	want["notebooks/01-x.ipynb"], want["backups/.gitignore"] = text("x2"), "*\n"
 	for _, changes := range []bool{true, false} {
 		result, err := Take(from, dir)
 		if err != nil || !slices.Equal(result.Kept, []string{"exercises/b.ipynb"}) || (len(result.Changed) > 0) != changes {
 			t.Fatalf("got %+v, %v", result, err)
+		}
+		if changes {
+			want[result.Copied["notebooks/01-x.ipynb"]] = text("my x")
 		}
 		want.mustEqual(t, dir)
 	}

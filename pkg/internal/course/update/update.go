@@ -5,7 +5,6 @@
 package update
 
 import (
-	"bytes"
 	"crypto/sha256"
 	"encoding/hex"
 	"errors"
@@ -18,14 +17,11 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/faultline-go/faultline/pkg/internal/course/backup"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/internal/system/atomicfile"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
-
-// Copies is the folder that gets the reader's versions of lessons. It lies beside the
-// lessons' folder, so that links to the exercises still work.
-const Copies = "my-lessons"
 
 const notebookEnding = ".ipynb"
 
@@ -34,7 +30,7 @@ const notebookEnding = ".ipynb"
 type Result struct {
 	// Kept are the files that were left as they are.
 	Kept []string
-	// Copied maps each lesson that was replaced to the copy of the reader's version.
+	// Copied maps each lesson that was replaced to the backup of the reader's version.
 	Copied map[string]string
 }
 
@@ -59,7 +55,7 @@ func (r Result) Print(w io.Writer) {
 //
 // A file that the reader has not changed is replaced, and its bets, guesses and carried code move to the new
 // version. If one of those has no place there, or the reader has edited the file, a lesson is
-// first copied to [Copies], and any other file is kept. A lesson that has left the course
+// first backed up, and any other file is kept. A lesson that has left the course
 // is removed by the same rules. An update that was interrupted can be repeated.
 func Folder(dir string, was map[string]string, fresh map[string][]byte) (Result, error) {
 	u := updater{dir: dir, Result: Result{Copied: map[string]string{}}}
@@ -109,29 +105,10 @@ func (u *updater) file(name, was string, fresh []byte) error {
 		u.Kept = append(u.Kept, name)
 		return nil
 	}
-	if u.Copied[name], err = u.copy(name, mine); err != nil {
-		return err
+	if u.Copied[name], err = backup.File(u.dir, name, mine); err != nil {
+		return fmt.Errorf("your version of %s cannot be kept: %w", name, err)
 	}
 	return put(path, merged)
-}
-
-// copy writes the reader's version of a lesson into Copies, beside any earlier ones, and returns its path.
-func (u *updater) copy(name string, mine []byte) (string, error) {
-	stem := Copies + strings.TrimSuffix(strings.TrimPrefix(name, layout.Lessons), notebookEnding)
-	to := stem + notebookEnding
-	for n := 2; ; n++ {
-		path := filepath.Join(u.dir, filepath.FromSlash(to))
-		there, err := os.ReadFile(path)
-		switch {
-		case errors.Is(err, fs.ErrNotExist):
-			return to, Write(path, mine)
-		case err != nil:
-			return "", fmt.Errorf("your version of %s cannot be kept: %w", name, err)
-		case bytes.Equal(there, mine):
-			return to, nil
-		}
-		to = fmt.Sprintf("%s-%d%s", stem, n, notebookEnding)
-	}
 }
 
 // put writes a file, or removes it if the content is nil.
@@ -172,6 +149,17 @@ func hashCells(cells []*notebook.Cell) string {
 		fmt.Fprintf(sum, "%s %d\n%s\n", c.Type, len(c.Source), c.Source)
 	}
 	return hex.EncodeToString(sum.Sum(nil))
+}
+
+// HasWriting reports whether the reader's version of a notebook has text, guesses or carried code
+// that the original lacks. Outputs and bets do not count.
+func HasWriting(name string, mine, original []byte) bool {
+	n := parse(name, mine)
+	return n == nil || !hasText(name, mine, Fingerprint(name, original)) ||
+		slices.ContainsFunc(n.Cells, func(c *notebook.Cell) bool {
+			guess, _ := c.Metadata[guessKey].(string)
+			return guess != "" || carriesCode(c)
+		})
 }
 
 // hasText reports whether a file has this fingerprint, apart from the empty cells that

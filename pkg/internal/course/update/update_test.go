@@ -3,6 +3,7 @@ package update
 import (
 	"bytes"
 	"encoding/json"
+	"io/fs"
 	"maps"
 	"os"
 	"path/filepath"
@@ -84,11 +85,11 @@ func TestFolderLosesNothing(t *testing.T) {
 			if x.want != nil {
 				merged = file(t, x.want...)
 			}
-			want := map[string][]byte{lesson: merged, exercise: merged, gone: nil, Copies + "/further/a.ipynb": nil, Copies + "/gone.ipynb": mine}
+			want := map[string][]byte{lesson: merged, exercise: merged, gone: nil, "backups/a-*": nil, "backups/gone-*": mine}
 			if x.needsCopy {
-				want[exercise], want[Copies+"/further/a.ipynb"] = mine, mine
+				want[exercise], want["backups/a-*"] = mine, mine
 			} else if x.want == nil {
-				want[Copies+"/gone.ipynb"] = nil
+				want["backups/gone-*"] = nil
 			}
 			for range 2 { // the second time, as after an interruption, nothing changes
 				result, err := Folder(dir, was, map[string][]byte{lesson: fresh, exercise: fresh})
@@ -96,7 +97,8 @@ func TestFolderLosesNothing(t *testing.T) {
 					t.Fatalf("%+v, %v", result, err)
 				}
 				for name, content := range want {
-					if got, _ := os.ReadFile(filepath.Join(dir, name)); string(got) != string(content) {
+					paths, _ := fs.Glob(os.DirFS(dir), name)
+					if got, _ := os.ReadFile(filepath.Join(dir, strings.Join(paths, " and "))); string(got) != string(content) {
 						t.Errorf("%s is\n%s\nwant\n%s", name, got, content)
 					}
 				}
@@ -108,16 +110,18 @@ func TestFolderLosesNothing(t *testing.T) {
 func TestCopiesAreNeverOverwritten(t *testing.T) {
 	const name = "notebooks/a.ipynb"
 	dir, was := t.TempDir(), map[string]string{name: "older"}
-	versions := map[string]string{Copies + "/a.ipynb": "<<<<<<< HEAD", Copies + "/a-2.ipynb": string(file(t, code("mine")))}
-	for _, to := range []string{Copies + "/a.ipynb", Copies + "/a-2.ipynb"} {
-		if err := Write(filepath.Join(dir, name), []byte(versions[to])); err != nil {
+	versions := map[string]string{}
+	for _, mine := range []string{"<<<<<<< HEAD", string(file(t, code("mine")))} {
+		if err := Write(filepath.Join(dir, name), []byte(mine)); err != nil {
 			t.Fatal(err)
 		}
 		result, err := Folder(dir, was, map[string][]byte{name: file(t, code("new"))})
+		to := result.Copied[name]
 		var said strings.Builder
-		if result.Print(&said); err != nil || !strings.Contains(said.String(), to) {
+		if result.Print(&said); err != nil || !strings.Contains(said.String(), to) || versions[to] != "" {
 			t.Errorf("%s, %v", &said, err)
 		}
+		versions[to] = mine
 	}
 	for to, want := range versions {
 		if got, _ := os.ReadFile(filepath.Join(dir, to)); string(got) != want {

@@ -15,8 +15,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/course/backup"
 	"github.com/faultline-go/faultline/pkg/internal/course/update"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
@@ -52,7 +52,7 @@ func upgrade(dir, target string, out io.Writer) error {
 	if err != nil {
 		return fmt.Errorf("nothing was changed: %w", err)
 	}
-	backup, err := p.backUp()
+	kept, err := p.backUp()
 	if err != nil {
 		return fmt.Errorf("nothing was changed: %w", err)
 	}
@@ -75,8 +75,8 @@ func upgrade(dir, target string, out io.Writer) error {
 	if p.hasAddedExercise {
 		fmt.Fprintln(out, "If you have written an exercise, generate its notebooks again with: go run . release")
 	}
-	if backup != "" {
-		fmt.Fprintf(out, "The files as you had left them, including the notebooks' outputs, are also in %s.\n", backup)
+	if kept != "" {
+		fmt.Fprintf(out, "The files as you had left them, including the notebooks' outputs, are also in %s.\n", kept)
 	}
 	fmt.Fprintf(out, "Upgraded to %.8s. Start the lab with: go run ./pkg/lab\n", target)
 	return nil
@@ -227,19 +227,20 @@ func (p *plan) hasOnlyBeenRun(name string, mine entry) bool {
 
 // backUp copies the handled files into a new folder, and returns its path, or "" if there are none.
 func (p *plan) backUp() (folder string, err error) {
-	to := filepath.Join(".faultline", "backup", time.Now().Format("upgrade-20060102-150405.000"))
 	for _, name := range p.handled() {
 		data, err := os.ReadFile(filepath.Join(p.git.dir, name))
 		if errors.Is(err, fs.ErrNotExist) {
 			continue
 		}
+		if err == nil && folder == "" {
+			folder, err = backup.NewFolder(p.git.dir, "upgrade")
+		}
 		if err == nil {
-			err = update.Write(filepath.Join(p.git.dir, to, name), data)
+			err = update.Write(filepath.Join(p.git.dir, folder, name), data)
 		}
 		if err != nil {
 			return "", err
 		}
-		folder = to
 	}
 	return folder, nil
 }

@@ -3,6 +3,7 @@ package main
 import (
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -60,9 +61,14 @@ func (r repository) commit() {
 	r.git("commit", "-qm", "work")
 }
 
-func (r repository) read(name string) string {
-	data, _ := os.ReadFile(filepath.Join(r.dir, name))
-	return string(data)
+// read returns the contents of the files that match a pattern.
+func (r repository) read(pattern string) (text string) {
+	names, _ := fs.Glob(os.DirFS(r.dir), pattern)
+	for _, name := range names {
+		data, _ := os.ReadFile(filepath.Join(r.dir, name))
+		text += string(data)
+	}
+	return text
 }
 
 func (r repository) expect(files map[string]string) {
@@ -123,27 +129,27 @@ func TestUpgradeKeepsTheReadersWork(t *testing.T) {
 				"exercises/run.ipynb": run, "exercises/solved.ipynb": edited, "exercises/renamed.ipynb": "", "exercises/done.ipynb": edited,
 			})
 			keep(r)
-			for _, want := range []string{"my-lessons/edited é.ipynb", "already up to date"} {
+			for _, want := range []string{"backups/edited é-backup-", "already up to date"} {
 				var out strings.Builder
 				if err := upgrade(r.dir, "course", &out); err != nil || !strings.Contains(out.String(), want) {
 					t.Fatalf("%v: %s", err, &out)
 				}
-				if strings.Contains(out.String(), "my-lessons/") != strings.Contains(out.String(), "links to other lessons") {
+				if strings.Contains(out.String(), "backups/edited") != strings.Contains(out.String(), "links to other lessons") {
 					t.Errorf("copies need the note on their links: %s", &out)
 				}
 			}
 			r.expect(map[string]string{
 				"pkg/a.go": "new", "README.md": "mine", "notebooks/same.ipynb": edited, "notebooks/own.ipynb": edited,
 				"notebooks/read.ipynb": fresh, "notebooks/further/new.ipynb": fresh, "notebooks/deleted.ipynb": fresh,
-				"notebooks/run.ipynb": fresh, "my-lessons/run.ipynb": "",
-				"notebooks/edited é.ipynb": fresh, "my-lessons/edited é.ipynb": edited,
-				"notebooks/clash.ipynb": fresh, "my-lessons/clash.ipynb": edited,
-				"notebooks/gone-run.ipynb": "", "my-lessons/gone-run.ipynb": "",
-				"notebooks/gone-edited.ipynb": "", "my-lessons/gone-edited.ipynb": edited,
+				"notebooks/run.ipynb": fresh, "backups/run-backup-*": "",
+				"notebooks/edited é.ipynb": fresh, "backups/edited é-backup-*": edited,
+				"notebooks/clash.ipynb": fresh, "backups/clash-backup-*": edited,
+				"notebooks/gone-run.ipynb": "", "backups/gone-run-backup-*": "",
+				"notebooks/gone-edited.ipynb": "", "backups/gone-edited-backup-*": edited,
 				"exercises/run.ipynb": fresh, "exercises/solved.ipynb": edited, "exercises/gone.ipynb": edited,
 				"exercises/renamed.ipynb": "", "exercises/done.ipynb": edited,
 			})
-			if backups, _ := filepath.Glob(filepath.Join(r.dir, ".faultline/backup/*/notebooks/run.ipynb")); len(backups) != 1 {
+			if backups, _ := filepath.Glob(filepath.Join(r.dir, "backups/*/notebooks/run.ipynb")); len(backups) != 1 {
 				t.Errorf("the backups of a lesson that was run are %q", backups)
 			}
 			r.git("merge-base", "--is-ancestor", "course", "HEAD")
@@ -153,7 +159,7 @@ func TestUpgradeKeepsTheReadersWork(t *testing.T) {
 			if name != "committed" {
 				return
 			}
-			if status := r.git("status", "--porcelain"); status != "?? my-lessons/" || r.git("show", "HEAD:exercises/solved.ipynb") != edited {
+			if status := r.git("status", "--porcelain"); status != "" || r.git("show", "HEAD:exercises/solved.ipynb") != edited {
 				t.Errorf("committed answers must stay committed; the status is:\n%s", status)
 			}
 		})
@@ -329,7 +335,7 @@ func TestRefusedUpgradeChangesNothing(t *testing.T) {
 }
 
 func TestACommittedEditOfALessonStays(t *testing.T) {
-	const name, kept = "notebooks/03-loss.ipynb", "my-lessons/03-loss.ipynb"
+	const name, kept = "notebooks/03-loss.ipynb", "backups/03-loss-backup-*"
 	lesson := func(first, last string) string {
 		return strings.Replace(cell("TEXT", 1), `"TEXT"`, fmt.Sprintf("[\n%q,\n\"a\",\n\"b\",\n%q\n]", first, last), 1)
 	}

@@ -47,14 +47,14 @@ func upgradeFrom(t *testing.T, release string) {
 		t.Fatalf("%v: %s", err, out)
 	}
 	r.expect(map[string]string{exercise: solved})
-	if status := r.git("status", "--porcelain", "--", ":!notebooks", ":!"+update.Copies, ":!"+exercise); status != "" {
+	if status := r.git("status", "--porcelain", "--", ":!notebooks", ":!"+exercise); status != "" {
 		t.Errorf("git reports changes:\n%s", status)
 	}
 	text := func(commit, name string) string {
 		return update.Fingerprint(name, []byte((&clone{dir: r.dir}).run("show", commit+":"+name)))
 	}
 	for _, name := range lessons {
-		now, kept := r.read(name), r.read(update.Copies+strings.TrimPrefix(name, "notebooks"))
+		now, kept := r.read(name), r.read("backups/"+strings.TrimSuffix(filepath.Base(name), ".ipynb")+"-backup-*")
 		if latest := text("HEAD", name); latest != text(release, name) && update.Fingerprint(name, []byte(now)) != latest {
 			t.Errorf("%s has not been updated", name)
 		}

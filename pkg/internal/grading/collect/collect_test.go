@@ -77,6 +77,20 @@ func collected(t *testing.T, dir string, only []*exercise.Exercise, paths ...str
 	return b.String()
 }
 
+func TestABackupCountsOnlyIfItIsNamed(t *testing.T) {
+	const kept = "anna/backups/03a-exactly-once-backup-20261103120000000.ipynb"
+	dir := lay(t, map[string]string{
+		"anna/03a.ipynb": blank, kept: blank + " ",
+		"ben/all.zip": zipped(t, "03a.ipynb", blank, "backups/03a.ipynb", blank),
+	})
+	if got := collected(t, dir, nil, dir); got != "anna | anna/03a.ipynb\nben | ben/all.zip/03a.ipynb\n" {
+		t.Errorf("the folder has:\n%s", got)
+	}
+	if got := collected(t, dir, nil, filepath.Join(dir, kept)); !strings.HasSuffix(got, "| "+kept+"\n") {
+		t.Errorf("the backup has:\n%s", got)
+	}
+}
+
 func TestCollect(t *testing.T) {
 	dir := lay(t, map[string]string{
 		"anna/03a-exactly-once.ipynb": blank, "anna/notes.txt": "", "anna/.ipynb_checkpoints/c.ipynb": "", "ben/deep/03a.IPYNB": blank, "cem/03a.ipynb.txt": blank,

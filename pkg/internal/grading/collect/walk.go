@@ -21,6 +21,7 @@ import (
 
 	"golang.org/x/text/encoding/charmap"
 
+	"github.com/faultline-go/faultline/pkg/internal/course/backup"
 	"github.com/faultline-go/faultline/pkg/internal/text/saved"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
@@ -288,11 +289,12 @@ func limited(r io.Reader) ([]byte, error) {
 }
 
 // hidden reports whether a name is that of a file or folder which a program keeps for itself.
+// That includes our own backups, which a student has not chosen to hand in.
 func hidden(name string) bool {
 	if strings.HasPrefix(name, ".") { // Moodle keeps a dot at the start of a student's name
 		return strings.HasPrefix(name, "._") || !moodleName.MatchString(name)
 	}
-	return strings.HasPrefix(name, "~$") || name == "__MACOSX" || name == "Thumbs.db" || name == "desktop.ini"
+	return strings.HasPrefix(name, "~$") || name == backup.Folder || name == "__MACOSX" || name == "Thumbs.db" || name == "desktop.ini"
 }
 
 // entryName is a file's path in a zip. Some programs for Windows write it with

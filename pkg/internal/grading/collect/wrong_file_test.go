@@ -7,12 +7,12 @@ import (
 )
 
 const (
-	backup   = `{"faultline_work": 1, "progress": {}, "files": [{"path": "exercises/03a-exactly-once.ipynb", "content": ` + blank + `}]}`
+	allWork  = `{"faultline_work": 1, "progress": {}, "files": [{"path": "exercises/03a-exactly-once.ipynb", "content": ` + blank + `}]}`
 	exported = "type Client struct{}\n\n%%\nnb.Card(exactlyonce.Check(\"retry\", new(Client)))\n"
 )
 
 func TestABackupIsReadAndAScriptIsExplainedUnderAnyName(t *testing.T) {
-	for text, problem := range map[string]string{backup: "<nil>", "\ufeff" + backup: "<nil>", exported: "a script"} {
+	for text, problem := range map[string]string{allWork: "<nil>", "\ufeff" + allWork: "<nil>", exported: "a script"} {
 		for _, name := range []string{"faultline-work.json", "03a-exactly-once.ipynb", "03a.go", "homework"} {
 			dir := lay(t, map[string]string{"ann/" + name: text})
 			zip := lay(t, map[string]string{"ann/all.zip": zipped(t, name, text)})

@@ -171,7 +171,7 @@ func TestButtonsOfAnExercise(t *testing.T) {
 	if err != nil || string(fresh) != string(original) {
 		t.Errorf("the notebook is not as it was handed out (%v)", err)
 	}
-	if kept, _ := filepath.Glob(filepath.Join(lab.Dir, ".faultline/backup/*")); len(kept) != 1 {
+	if kept, _ := filepath.Glob(filepath.Join(lab.Dir, "backups/*.ipynb")); len(kept) != 1 {
 		t.Errorf("the backups are %q", kept)
 	}
 	lab.click("the way back", `document.querySelector(".faultline-panel .faultline-link")`)

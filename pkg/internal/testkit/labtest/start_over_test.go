@@ -23,7 +23,7 @@ func TestStartALessonOver(t *testing.T) {
 		t.Fatalf("%v: %s", err, said)
 	}
 	lab.Open(furtherLesson).startLessonOver(t)
-	backups, _ := filepath.Glob(filepath.Join(lab.Dir, ".faultline/backup/*"))
+	backups, _ := filepath.Glob(filepath.Join(lab.Dir, "backups/*.ipynb"))
 	if len(backups) != 1 || !strings.Contains(string(readFile(t, backups[0])), lessonEdit) {
 		t.Errorf("want one backup with the edit, have %q", backups)
 	}
