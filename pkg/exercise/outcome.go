@@ -97,7 +97,7 @@ func (c Check) failed(s Submission, o Options, seed uint64, seen Outcome) check.
 	if len(again.trials) == 0 && outcome.Trace == nil && outcome.At == 0 {
 		failWithoutRun(&result, outcome.Message, expected)
 	} else {
-		placeholders := again.reachedPlaceholders(outcome, len(s.Nodes), o.Steps, c.Name)
+		placeholders := again.reachedPlaceholders(outcome, s.Nodes, o.Steps, c.Name)
 		result.Fail(outcome.Message+again.lostWrite(c, s, seed, outcome)+placeholders, expected)
 	}
 	return result

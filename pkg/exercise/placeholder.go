@@ -41,13 +41,16 @@ func (p *replay) watchPlaceholders(node sim.Node, role string) {
 // reachedPlaceholders returns a remark on the placeholders that may have caused the failure of a
 // check, after a space, or "". A placeholder of a later step counts only if the student's own
 // code has called it, and only if nothing is missing up to the check's step.
-func (p *replay) reachedPlaceholders(o Outcome, roles int, all steps.List, check string) string {
-	current := all.OfCheck(check)
+func (p *replay) reachedPlaceholders(o Outcome, roles Nodes, all steps.List, check string) string {
+	current, blamed := all.OfCheck(check), p.blamedRole(o)
 	var due []string
 	calledEarly := ""
 	for _, reached := range p.placeholdersBefore(o) {
+		if roles[blamed] != nil && reached.role != blamed {
+			continue // an event went wrong in a process that does not run this code
+		}
 		name := reached.calls[0]
-		if roles > 1 {
+		if len(roles) > 1 {
 			name = reached.role + "'s " + name
 		}
 		if all.OfFunction(reached.role, reached.calls[0]) <= current || current < 0 {
@@ -68,6 +71,16 @@ func (p *replay) reachedPlaceholders(o Outcome, roles int, all steps.List, check
 		return " Not written yet: " + list + ". Write it now, unless it belongs to a later step."
 	}
 	return fmt.Sprintf(" The run reached panic(%q) in %s. This placeholder may be the cause, so replace it first.", NotImplemented, list)
+}
+
+// blamedRole returns the role of the process in whose event the run went wrong. It returns ""
+// if the check names no such event: a process that has only stalled may be waiting for another.
+func (p *replay) blamedRole(o Outcome) string {
+	trial := p.failedTrial(o)
+	if trial < 0 || o.Cause == nil || o.Cause.Step > p.trials[trial].World.Steps() {
+		return ""
+	}
+	return p.trials[trial].Role(o.Cause.Process)
 }
 
 // placeholdersBefore returns those that the run reached before it failed. The latest

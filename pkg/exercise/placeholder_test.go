@@ -3,8 +3,10 @@ package exercise_test
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/exercise/warmup"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -34,6 +36,29 @@ func TestACardNamesThePlaceholdersThatTheRunReached(t *testing.T) {
 			if !strings.Contains(r.Happened, want) {
 				t.Errorf("want %s: %s", want, r.Message)
 			}
+		}
+	}
+}
+
+func TestAPlaceholderIsNotBlamedForAnEventOfAnotherRole(t *testing.T) {
+	roles := []string{"Server", "Client"}
+	s := exercise.Submission{Nodes: exercise.Native(exercise.Nodes{"Server": exercise.Fresh(exercise.Idle{}), "Client": exercise.Fresh(unstarted{})})}
+	for name, want := range map[string]struct {
+		cause   *exercise.Cause
+		isNamed bool
+	}{
+		"an event of the server": {&exercise.Cause{Process: 0, Step: 1}, false},
+		"an event of the client": {&exercise.Cause{Process: 1, Step: 2}, true},
+		"the server has stalled": {&exercise.Cause{Process: 0, Step: play.LastStep}, true},
+		"nobody is blamed":       {nil, true},
+	} {
+		c := exercise.Check{Runs: 1, Run: func(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
+			trial := exercise.NewTrial(sim.Config{Nodes: 2, Seed: seed, Record: sim.Everything}, s.Nodes, func(id sim.ID) string { return roles[id] })
+			trial.Run(time.Second)
+			return exercise.Outcome{Message: "it failed.", At: time.Second, Cause: want.cause, Trace: trial.World.Trace()}
+		}}
+		if r := c.Judge(s, exercise.Options{}); strings.Contains(r.Happened, "Client's Start") != want.isNamed {
+			t.Errorf("%s: %s", name, r.Happened)
 		}
 	}
 }
