@@ -71,6 +71,29 @@ func TestDebuggerOpensOnTheCause(t *testing.T) {
 	}
 }
 
+// A later check may be the first to notice the bug of an earlier step, and then quotes that step.
+func TestAFailureQuotesTheDemandThatIsBroken(t *testing.T) {
+	sample.Slow(t)
+	cases := []struct{ exercise, version, check, demand string }{
+		{"11a", "clears-commits", "follow", "one value in one view. Votes may arrive before their proposal or their view"},
+		{"11a", "drops-early-prepares", "follow", "its current view. Votes may arrive before their proposal or their view"},
+	}
+	var list []submitted
+	for _, c := range cases {
+		list = append(list, recordedVersion(t, c.exercise, c.version))
+	}
+	expected := runNatively[map[string]string](t, list, `expected := map[string]string{}
+for _, c := range e.Checks {
+	expected[c.Name] = c.Judge(s, exercise.Options{}).Expected
+}
+return expected`)
+	for i, c := range cases {
+		if got := expected[list[i].name][c.check]; !strings.Contains(got, c.demand) {
+			t.Errorf("%s: %s expects %q, want %q", list[i].name, c.check, got, c.demand)
+		}
+	}
+}
+
 // recordedVersion applies one of an exercise's versions to its solution.
 func recordedVersion(t *testing.T, number, name string) submitted {
 	e, err := exercise.Find(Exercises, number)

@@ -8,7 +8,9 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// rules say what a replica must never do. What it must do is up to the scenes.
+const earlyVotes = "Votes may arrive before their proposal or their view, and must still count later."
+
+// rules say what a replica must never do, and what it must do. The scenes know when a reaction is due.
 var rules = []play.Rule{
 	{From: "agree", Watch: bft.Watch(judgePrepare),
 		Says: "A replica agrees once in a view. Of the PrePrepares, it agrees only to R0's first, and only in view 0."},
@@ -26,6 +28,15 @@ var rules = []play.Rule{
 		Says: "The primary of the current view sends one NewView, with the changes of three replicas, and the value that Choose requires or else r.Wish."},
 	{From: "follow", Watch: bft.Watch(judgeTrust),
 		Says: "A replica agrees to a NewView only if it comes from that view's primary, and its own Changes justify both the view and the value."},
+
+	{From: "agree", Due: Commit{},
+		Says: "A replica sends Commit as soon as three replicas have voted for the value that it agreed to in its current view. " + earlyVotes},
+	{From: "agree", Due: Decided{},
+		Says: "A replica outputs Decided as soon as three replicas have committed one value in one view. " + earlyVotes},
+	{From: "leave", Due: ViewChange{},
+		Says: "When a view times out, a replica moves to the next one, and asks for it with a ViewChange."},
+	{From: "lead", Due: NewView{},
+		Says: "The primary of the current view sends a NewView as soon as three replicas have asked for that view. Changes that arrived early also count."},
 }
 
 func judgePrepare(a *bft.Act, m Prepare) *play.Problem {

@@ -26,8 +26,7 @@ var repertoire = play.Repertoire{
 		{Name: "agree", Points: 20, Play: agree, Expect: "A replica accepts the primary's first proposal, sends Commit after three matching Prepares, and decides exactly once, after three matching Commits."},
 		{Name: "leave", Points: 10, Play: leave, Expect: "A replica that leaves a view reports the value that it prepared most recently, and from then on does not vote in older views."},
 		{Name: "lead", Points: 10, Play: lead, Expect: "A new primary begins its view once three replicas have asked for it, and proposes the most recently prepared value, or its client's value if none was prepared."},
-		{Name: "follow", Points: 10, Play: follow, Expect: "A replica accepts a new view only if the primary proves that three replicas have asked for it, and proposes a value that their view changes allow. " +
-			"Votes and changes that arrive early must still count later, so a failure may also come from an earlier step."},
+		{Name: "follow", Points: 10, Play: follow, Expect: "A replica agrees to a new view if, and only if, the primary proves that three replicas have asked for it, and proposes a value that their view changes allow."},
 		{Name: "together", Points: 10, Play: together, Expect: "Although the fourth replica lies, the other three decide the same value within 5 seconds."},
 	},
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// rules say what a validator must never do. What it must do is up to the scenes.
+// rules say what a validator must never do, and what it must do. The scenes know when a reaction is due.
 var rules = []play.Rule{
 	{From: "memory", Watch: bft.Watch(judgeMemory), // first, because it explains a breach of the others
 		Says: "Once another validator can know of a vote, it binds its sender, even after a restart."},
@@ -23,6 +23,13 @@ var rules = []play.Rule{
 		Says: "A validator outputs Decided only once, when a quorum has precommitted one value in one round."},
 	{From: "propose", Watch: bft.Watch(judgeProposal),
 		Says: "A validator that is locked proposes that value, with the round and the proof of its latest lock."},
+
+	{From: "prevote", Due: Prevote{},
+		Says: "A validator immediately prevotes a proposal from the current round's proposer, if it consents to it and has not prevoted in that round."},
+	{From: "lock", Due: Precommit{},
+		Says: "A validator precommits a value as soon as a quorum has prevoted it in the current round, whatever it prevoted or was locked on before."},
+	{From: "decide", Due: Decided{},
+		Says: "A validator outputs Decided as soon as a quorum has precommitted one value in one round, even if that round is over."},
 }
 
 func roundOf(a *bft.Act) int { return int(a.At / Length) }

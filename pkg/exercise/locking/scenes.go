@@ -25,8 +25,7 @@ var repertoire = play.Repertoire{
 		{Name: "prevote", Points: 10, Play: prevotes, Expect: "A validator immediately prevotes the proposal from the round's proposer, and prevotes only once per round."},
 		{Name: "lock", Points: 20, Play: locks, Expect: "If three validators prevote a value in a round, a validator locks and precommits it. After that, it prevotes another value only if that value has a quorum from a later round."},
 		{Name: "decide", Points: 10, Play: decides, Expect: "A validator decides once, when there are three precommits for a value in one round, even if that round is over."},
-		{Name: "propose", Points: 15, Play: proposes, Expect: "When it is the proposer, a validator proposes the value that it is locked on, with the proof, or its client's value if it is not locked. " +
-			"All rules hold whatever the order of the messages, so a failure may also come from an earlier step."},
+		{Name: "propose", Points: 15, Play: proposes, Expect: "When it is the proposer, a validator proposes the value that it is locked on, with the proof, or its client's value if it is not locked."},
 		{Name: "memory", Points: 15, Play: remembers, Expect: "A validator that crashes and restarts remembers its lock, and that it has voted in this round."},
 		{Name: "together", Points: 10, Play: together, Expect: "Three validators decide the same value although the fourth lies, even if one of them is cut off for some rounds."},
 	},

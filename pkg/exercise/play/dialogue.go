@@ -76,7 +76,10 @@ func (d *Dialogue) Reacts(to string, with ...any) {
 	d.Run(10 * time.Millisecond)
 	said := d.Said()
 	for _, want := range with {
-		d.Report(d.missing(want, said, to, began))
+		if p := d.missing(want, said, to, began); p != nil {
+			p.expected = d.demandFor(want)
+			d.Report(p)
+		}
 	}
 }
 

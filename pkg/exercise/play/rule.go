@@ -20,6 +20,9 @@ type Rule struct {
 	Says string
 	// Watch reads the run so far, and returns the first violation or nil. It lets no time pass.
 	Watch func(*Stage) *Problem
+	// Due is set instead of Watch if the rule demands a reaction. It is any value of the
+	// reaction's type. A [Dialogue] that misses such a reaction reports this rule as broken.
+	Due any
 }
 
 // rulesOf returns the rules that apply in scenario i. A rule that names an unknown check panics.
@@ -52,6 +55,9 @@ func (s *Stage) ApplyRules() {
 	s.readings = map[reflect.Type]any{}
 	defer func() { s.readings = nil }()
 	for _, rule := range s.rules {
+		if rule.Watch == nil {
+			continue
+		}
 		if p := rule.Watch(s); p != nil && (s.Problem == nil || p.At < s.Problem.At) {
 			p.expected = rule.Says
 			s.Problem = p
@@ -67,6 +73,16 @@ type progress struct {
 	trial    *exercise.Trial
 	now      time.Duration
 	checksum uint64
+}
+
+// demandFor returns what the check's rule for a due reaction says, or "" if there is none.
+func (s *Stage) demandFor(reaction any) string {
+	for _, rule := range s.rules {
+		if reflect.TypeOf(rule.Due) == reflect.TypeOf(reaction) {
+			return rule.Says
+		}
+	}
+	return ""
 }
 
 // Passed applies the rules to a run that is over, and reports whether another run may follow.
