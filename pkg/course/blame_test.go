@@ -75,6 +75,7 @@ func TestDebuggerOpensOnTheCause(t *testing.T) {
 func TestAFailureQuotesTheDemandThatIsBroken(t *testing.T) {
 	sample.Slow(t)
 	cases := []struct{ exercise, version, check, demand string }{
+		{"10b", "obeys-only-its-choice", "conflict", "A follower accepts a message of the current term"},
 		{"11a", "clears-commits", "follow", "one value in one view. Votes may arrive before their proposal or their view"},
 		{"11a", "drops-early-prepares", "follow", "its current view. Votes may arrive before their proposal or their view"},
 	}

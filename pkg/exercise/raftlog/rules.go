@@ -2,11 +2,9 @@ package raftlog
 
 import (
 	"fmt"
-	"slices"
 
 	"github.com/faultline-go/faultline/pkg/exercise/internal/turns"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
-	"github.com/faultline-go/faultline/pkg/sim"
 )
 
 // shortWhile is how long a leader may go on sending an entry that a follower has confirmed.
@@ -59,6 +57,13 @@ func (m moment) verdict() (request AppendEntries, verb string) {
 	return request, verb
 }
 
+// isPartisan reports whether the server's vote explains why it has refused a message that fits its
+// log. It does not if the server has already followed a leader for which it had not voted.
+func (m moment) isPartisan() bool {
+	_, verb := m.verdict()
+	return verb == "refused" && m.after.opposed(m.Peer) && !m.before.tolerant
+}
+
 func describe(m AppendEntries) string {
 	return fmt.Sprintf("an AppendEntries with PrevIndex %d and PrevTerm %d", m.PrevIndex, m.PrevTerm)
 }
@@ -77,7 +82,7 @@ func (w *witness) describeEntry(index uint64) string {
 // keepsItsLog blames a wrong reply on store, once store has had to compare entries with the log.
 func keepsItsLog(m moment) *play.Problem {
 	request, verb := m.verdict()
-	if verb == "" || !m.before.overlaps || request.PrevIndex == 0 {
+	if verb == "" || !m.before.overlaps || request.PrevIndex == 0 || m.isPartisan() {
 		return nil
 	}
 	p := m.accuse("log, "+verb, "has the wrong log after an earlier call of store: it %s %s, although %s.",
@@ -100,7 +105,7 @@ func acceptsWhatFits(m moment) *play.Problem {
 		return m.accuse("mute", "sent no Appended in reply to %s.", describe(request))
 	case isOld && reply.Success:
 		return m.accuse("obsolete", "accepted an AppendEntries of term %d, although term %d has begun.", request.Term, w.term)
-	case verb == "refused" && !slices.Contains([]sim.ID{Nobody, m.Peer}, m.after.votedFor):
+	case m.isPartisan():
 		return m.accuse("partisan", "refused %s, although %s. It has voted for S%d, but must follow whoever leads the term.",
 			describe(request), w.describeEntry(request.PrevIndex), m.after.votedFor+1)
 	case verb != "":

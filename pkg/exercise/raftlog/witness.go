@@ -18,6 +18,7 @@ type witness struct {
 	sure     uint64 // it may have dropped later entries, when it refused a message that conflicts with them
 	storedIn uint64 // the last step in which it accepted entries
 	overlaps bool   // it has accepted a message that begins before the end of its log
+	tolerant bool   // it has accepted a message from a leader although it had voted for another server
 	heard    uint64 // the highest Commit that it has received
 	allowed  uint64 // how far it can know its log to be committed
 	due      uint64 // how far the latest turn obliges it to apply its log
@@ -103,6 +104,9 @@ func (w *witness) holds(index, term uint64) bool {
 	return index <= w.last() && termAt(w.log, index) == term
 }
 
+// opposed reports whether the server has voted for somebody other than the leader of its term.
+func (w *witness) opposed(leader sim.ID) bool { return w.votedFor != Nobody && w.votedFor != leader }
+
 func termAt(log []Entry, index uint64) uint64 {
 	if index == 0 {
 		return 0
@@ -167,6 +171,7 @@ func (w *witness) follow(t turns.Turn, m AppendEntries) {
 		w.sure = min(w.sure, m.PrevIndex-1)
 	} else if reply, _ := turns.Reply[Appended](t); reply.Success {
 		w.store(t.Step, m)
+		w.tolerant = w.tolerant || w.opposed(t.Peer)
 		w.matched = max(w.matched, end(m))
 		w.due = min(m.Commit, end(m))
 	}
