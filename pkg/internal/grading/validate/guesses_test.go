@@ -132,7 +132,7 @@ func measure(t *testing.T, sets []unknowns) (y tally) {
 // These bugs fail like known mistakes whose hints ask for what the code already does.
 func TestMisleadingFailuresGetNoGuess(t *testing.T) {
 	sample.Slow(t)
-	if y := measure(t, readUnknowns(t, "misleading")); y != (tally{none: 3}) {
+	if y := measure(t, readUnknowns(t, "misleading")); y != (tally{none: 5}) {
 		t.Errorf("the guesses are %+v", y)
 	}
 }
