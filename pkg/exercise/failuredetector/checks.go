@@ -170,6 +170,10 @@ func budget(s *play.Stage) *play.Problem {
 	switch s.Config.Seed % 3 {
 	case 1:
 		cutOff(s, second, at-2*second)
+		perform(s, end)
+		s.ApplyRules()     // before the calm time lowers the average
+		s.Run(18 * second) // an interval that is slightly too short takes this long to gain a message
+		return s.Problem
 	case 2:
 		s.AddFaults(sim.Crash(second, s.Student), sim.Restart(3*second, s.Student))
 	case 0:

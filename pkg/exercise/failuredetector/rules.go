@@ -18,6 +18,7 @@ const (
 	longestFlap = 2400 * ms   // the longest failure of a link that keeps failing
 	learning    = 17 * second // after that much flapping, only one more mistake is allowed
 	mostSent    = 12          // messages per second to each peer
+	leeway      = 0.6         // messages in a whole run, which may end between two heartbeats
 )
 
 var rules = []play.Rule{
@@ -155,10 +156,10 @@ func keepsBudget(s *play.Stage) *play.Problem {
 			}
 		}
 		for to := range sim.ID(processes) {
-			if rate := float64(sent[from][to]-starts[from]) / up.Seconds(); rate > mostSent+0.05 { // as the message rounds it
+			if count := float64(sent[from][to] - starts[from]); count > mostSent*up.Seconds()+leeway {
 				last := h.latest(from, s.Now(), sendTo(to))
-				return play.Wrong(last.At, "chatty", "%s sent %s too many messages. Allowed per second: %d. Yours: %.1f.",
-					h.name(from), h.name(to), mostSent, rate).Blame(from, last.Step)
+				return play.Wrong(last.At, "chatty", "%s sent %s too many messages. Allowed per second: %d. Yours: %.2f.",
+					h.name(from), h.name(to), mostSent, count/up.Seconds()).Blame(from, last.Step)
 			}
 		}
 	}
