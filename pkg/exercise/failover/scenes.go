@@ -101,6 +101,14 @@ func outage(p *script) {
 	}
 }
 
+// longOutage cuts the only backup off for a minute. In that time, a timeout that is doubled
+// before it is limited overflows.
+func longOutage(p *script) {
+	p.view(10*ms, 2, 0, 1)
+	p.AddFaults(sim.OneWay(10*ms, sim.Group{0}, sim.Group{1}), sim.Heal(time.Minute))
+	p.update(20*ms, 0, time.Minute+1500*ms)
+}
+
 // large performs a script for one seed in twelve, and gives all its problems one symptom.
 func large(symptom string, write func(*script)) func(*play.Stage) *play.Problem {
 	return func(s *play.Stage) *play.Problem {
