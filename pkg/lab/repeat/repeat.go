@@ -1,7 +1,7 @@
 // Package repeat is the kernels' side of live outputs. It keeps the compiled
 // programs of cells that show a control or a cluster, and runs one again when the
-// front end asks. Repeats run beside ordinary executions and do not make the kernel
-// busy. Package live is the program's side.
+// front end asks. Repeats run beside ordinary executions, and make the kernel busy
+// only if they take long. Package live is the program's side.
 package repeat
 
 import (

@@ -27,6 +27,6 @@ export const ask = async (kernel, msgType, content) => {
     future.onReply = ({ content }) => resolve(content);
     future.done.catch(() => resolve({ status: "missing" }));
   });
-  future.dispose(); // it would wait for a status message, which our requests do not cause
+  future.dispose(); // it would wait for a status message, which a quick request of ours does not cause
   return reply;
 };

@@ -8,12 +8,16 @@ import { Session } from "./session.js";
 /** @import { IKernel } from "@jupyterlite/services" */
 /** @typedef {KernelMessage.IMessage} Message */
 
+const longRun = 1000; // milliseconds, as in pkg/lab/jupyter/gonb
+
 /** @implements {IKernel} */
 export class Kernel extends ObservableDisposableDelegate {
   session = new Session();
   ready = Promise.resolve();
   #sendMessage;
   #queue = Promise.resolve();
+  /** @type {Message["header"] | undefined} of the request from the queue that is being answered */
+  #running;
   #failed = 0; // when a cell failed last: what was sent before that is not run
 
   /** @param {IKernel.IOptions} options */
@@ -44,13 +48,24 @@ export class Kernel extends ObservableDisposableDelegate {
   }
 
   /**
-   * Answers one of our own requests, beside the queue and without making the kernel busy.
+   * Answers one of our own requests, beside the queue. It makes the kernel busy only if it takes
+   * long, and then repeats that status, because any other request that ends meanwhile sends "idle".
    * @param {Message} message
    * @param {Content} request
    */
   async #beside({ header }, request) {
+    let isLong = false;
+    const timer = setInterval(() => {
+      isLong = true;
+      this.#send(header, "status", { execution_state: "busy" }, "iopub");
+      if (this.isDisposed) clearInterval(timer);
+    }, longRun);
     const content = await this.session.ask({ ...request, msg_type: header.msg_type }, () => {});
+    clearInterval(timer);
     this.#send(header, header.msg_type.replace(/request$/, "reply"), content, "shell");
+    if (!isLong) return;
+    this.#send(header, "status", { execution_state: "idle" }, "iopub");
+    if (this.#running) this.#send(this.#running, "status", { execution_state: "busy" }, "iopub");
   }
 
   /**
@@ -70,9 +85,11 @@ export class Kernel extends ObservableDisposableDelegate {
     const { header } = message;
     /** @type {(msgType: string, content: Content, channel?: string) => void} */
     const send = (msgType, content, channel = "iopub") => this.#send(header, msgType, content, channel);
+    this.#running = header;
     send("status", { execution_state: "busy" });
     if (header.msg_type.endsWith("_request"))
       send(header.msg_type.replace(/request$/, "reply"), await this.#reply(message, send), "shell");
+    this.#running = undefined;
     send("status", { execution_state: "idle" });
   }
 
