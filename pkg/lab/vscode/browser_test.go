@@ -181,7 +181,6 @@ func TestCellsSeeTheText(t *testing.T) {
 func (e *editor) moveASlider() {
 	e.open("slider.ipynb", e.executed(declaration, sliderCell))
 	e.click(slider, "")
-	e.click(".faultline-message button", "Run this cell")
 	e.see(".faultline-output pre", "the area is 25")
 	e.see(".faultline-output td", "555")
 	e.see(".faultline-picture", "Up to 5")
@@ -202,7 +201,6 @@ func (e *editor) moveASlider() {
 	e.see(".faultline-picture", "Up to 3")
 	e.command("Jupyter: Restart Kernel")
 	e.click(slider, "")
-	e.click(".faultline-message button", "Run this cell")
 	e.see(".faultline-picture", "Up to 5")
 }
 
@@ -226,7 +224,6 @@ func (e *editor) playAScene() {
 	e.click(".fs-answers button", "Just show me")
 	e.see(`.faultline-scene[data-phase="ended"]`, "")
 	e.click(".faultline-scene "+slider, "")
-	e.click(".faultline-message button", "Run this cell")
 	e.see(`.faultline-scene[data-phase="playing"] .faultline-value`, "7")
 	e.see(`.faultline-scene[data-phase="ended"]`, "")
 	e.Screenshot("scene-live")

@@ -40,7 +40,7 @@ func TestLiveCost(t *testing.T) {
 }
 
 // TestLiveCostOfTheCharts measures the charts of message loss, clock drift and consensus
-// latency. It starts them as a reader who jumps there does, with the control's offer.
+// latency. It starts them as a reader who jumps there does, by moving a slider.
 func TestLiveCostOfTheCharts(t *testing.T) {
 	ids := []string{"message-loss", "clock-drift", "consensus-latency"}
 	paths := []string{"notebooks/03-unreliable-networks.ipynb", "notebooks/04-no-global-clock.ipynb", "notebooks/14-consensus-compared.ipynb"}
@@ -52,7 +52,6 @@ func TestLiveCostOfTheCharts(t *testing.T) {
 		slider := inCell(cell, `input[type="range"]`)
 		lab.until(time.Minute, "see the slider", slider)
 		evaluate[bool](page, `(`+slider+`.scrollIntoView({block: "center"}), `+slider+`.dispatchEvent(new Event("input")))`)
-		lab.click("the offer", inCell(cell, ".faultline-message button"))
 		lab.until(time.Minute, "see the cell run", inCell(cell, `[data-faultline-state=""]`)+" && "+slider+" && "+script(
 			fmt.Sprintf(`panel.content.model.cells.get(%d).executionState === "idle"`, cell)))
 		page.reportMoves(cell, id, 11, 500*time.Millisecond)

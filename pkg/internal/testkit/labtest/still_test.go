@@ -78,7 +78,7 @@ nb.Scene(sim.Config{Nodes: 1}, lesson.Nodes(lesson.Idle{}), nb.SceneOptions{
 		evaluate[bool](page, `(window.exposed = 0, setInterval(() => exposed +=
 			[...document.querySelectorAll(".faultline-control")].some(control => control.checkVisibility()), 100), `+
 			scene+`.scene.actionFor("side").act(), true)`)
-		lab.until(time.Minute, "see the scene wait", inCell(0, ".faultline-waiting"))
+		lab.until(time.Minute, "see the scene wait", inCell(0, `[data-faultline-state="computing"] .faultline-scene`))
 		page.cellSays(0, "It is right")
 		if evaluate[int](page, "exposed") > 3 { // the scene hides them only once it has been drawn
 			t.Error("a control has appeared beside the scene")

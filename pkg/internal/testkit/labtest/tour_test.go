@@ -96,7 +96,6 @@ func (p *Page) playTheTour() {
 
 	cell = p.toScene("your-chain")
 	lab.click("mining", inScene(cell, "mining"))
-	lab.click("the control's offer to run", inCell(cell, ".faultline-scene .faultline-message button"))
 	lab.until(2*time.Minute, "see the choices of a mined chain", inCell(cell, ".jp-OutputArea")+`.innerText.includes("confirmations")`)
 	lab.click("the button that submits the design", inScene(cell, "Let Alice try"))
 	lab.until(time.Minute, "see its figures", inCell(cell, ".fs-figures")+`.checkVisibility()`)

@@ -156,7 +156,7 @@ func checkViews(t *testing.T, lab *Lab, reload func(path string) *Page) {
 		}
 		if reloaded && lab.inBrowser() { // the kernel has ended with the page
 			page.agreement(views, "a reload", wanted)
-			page.runThroughOffer()
+			lab.click("the other network", outputAreas+`[0].querySelector("label:not(:has(:checked))")`)
 			wanted, reloaded = func(v viewState) bool { return v.Network != shown.Network && v.Crashed == shown.Crashed }, false
 		}
 		shown = page.agreement(views, fmt.Sprintf("step %d, %s", i+1, step), wanted)
@@ -164,13 +164,7 @@ func checkViews(t *testing.T, lab *Lab, reload func(path string) *Page) {
 	page.Screenshot("views")
 	awaited[bool](lab, "restart the kernel", `panel.sessionContext.restartKernel().then(() => true)`)
 	lab.click("the other network", outputAreas+`[0].querySelector("label:not(:has(:checked))")`)
-	lab.until(time.Minute, "see the offer in every view", outputAreas+`.every(area => area.querySelector(".faultline-message button"))`)
-}
-
-// runThroughOffer changes the network of a cell that has not been run, and accepts the offer to run it.
-func (p *Page) runThroughOffer() {
-	p.lab.click("the other network", outputAreas+`[0].querySelector("label:not(:has(:checked))")`)
-	p.lab.click("the offer", outputAreas+`[0].querySelector(".faultline-message button")`)
+	page.agreement(views, "a restart", func(v viewState) bool { return v.Network != shown.Network && v.Crashed == shown.Crashed })
 }
 
 func TestControlsInUnusualPlaces(t *testing.T) {

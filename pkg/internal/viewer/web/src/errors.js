@@ -1,6 +1,6 @@
 // The errors that hosts and components tell apart.
 
-/** The cell has no result until it is run, usually because its program is not in the kernel. A control offers to run it. */
+/** The cell has no result until it is run, usually because its program is not in the kernel. */
 export class NotRun extends Error {
   constructor(message = "This cell has not been run since the kernel started.") {
     super(message);

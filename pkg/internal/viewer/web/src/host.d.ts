@@ -45,6 +45,8 @@ export interface Cell {
   /** Returns the label of a button that calls run. */
   offer(): string;
   run(): Promise<void>;
+  /** Is like run, but leaves the outputs in place, so that the reader can go on moving a control. It calls no listener. */
+  prepare?(): Promise<void>;
   /** Resolves when the cell is not executing, so that its outputs may be replaced. */
   settled(): Promise<void>;
   /** Calls the listener whenever the cell starts to execute, which discards its outputs. */

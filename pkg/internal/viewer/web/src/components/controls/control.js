@@ -118,16 +118,12 @@ export class ControlView {
     this.#cell = cell;
     node.classList.add("faultline-control");
     node.addEventListener("faultline-chosen", (event) => {
-      const { label, option, work } = /** @type {CustomEvent} */ (event).detail,
-        live = this.#cell();
-      this.#status.clear(); // the earlier work has been replaced, whichever control has moved
-      if (label !== this.#label || !live) return;
+      const { label, option, work } = /** @type {CustomEvent} */ (event).detail;
+      if (label !== this.#label) return this.#status.clear(); // the earlier work has been replaced
       this.#set(option);
-      if (this.#isChoice) {
-        this.#say();
-        this.#status.follow(work);
-      }
-      this.#report(work, live);
+      this.#say();
+      this.#status.follow(work, this.#isChoice);
+      this.#report(work, () => this.#choose(label, option));
     });
     node.addEventListener("pointerdown", ({ target }) => {
       if (/** @type {Element} */ (target).matches('[type="range"]')) this.#cell()?.hold(this.#label, released());
@@ -163,7 +159,7 @@ export class ControlView {
       this.node.replaceChildren(
         html("span", { class: "faultline-label", "aria-hidden": "true" }, label),
         ...nodes,
-        ...(this.#isChoice ? [this.#status.node] : []),
+        this.#status.node,
         this.#message,
       );
     }
@@ -195,18 +191,14 @@ export class ControlView {
     await cell.choose(label, option).catch(() => {}); // every view of the control reports the failure
   }
 
-  /** @type {(work: Promise<void>, cell: LiveCell) => Promise<void>} */
-  async #report(work, cell) {
+  /** @type {(work: Promise<void>, retry: () => void) => Promise<void>} */
+  async #report(work, retry) {
     try {
       await work;
     } catch (error) {
       if (!(error instanceof Error) || isAborted(error)) return;
-      if (!(error instanceof NotRun)) return this.#say(html("pre", {}, error.message));
-      const onclick = () => {
-        this.#say("Running…");
-        this.#report(cell.activate(), cell);
-      };
-      this.#say(`${error.message} `, button(cell.offer(), onclick));
+      if (error instanceof NotRun) this.#say(`${error.message} `, button("Try again", retry));
+      else this.#say(html("pre", {}, error.message));
     }
   }
 

@@ -1,7 +1,7 @@
 // A cell with live outputs: the values of its controls, and replacing its outputs. All views of
 // a cell share one LiveCell, and all of its outputs always come from one run of its program.
 
-import { isAborted } from "../../errors.js";
+import { isAborted, NotRun } from "../../errors.js";
 import { controlType, parse } from "../../outputs.js";
 import { withSceneInPlace } from "./arrange.js";
 import { Latest } from "./latest.js";
@@ -33,6 +33,8 @@ export class LiveCell {
   #shownRun = 0;
   /** @type {{label: string, released: Promise<unknown>} | undefined} */
   #drag;
+  /** @type {Promise<void> | undefined} the execution that a move has started, which later moves wait for */
+  #starting;
   #cell;
 
   /** @param {Cell} cell */
@@ -87,14 +89,40 @@ export class LiveCell {
 
   /**
    * Moves a control in all views of the cell, and runs the program with the new value. Each view reports a failure.
+   * It executes a cell that has not been run, so call it only for something that the reader has done.
    * @type {(label: string, option: string) => Promise<void>}
    */
   choose(label, option) {
     this.chosen.set(label, option);
     this.isMoved = true;
-    const work = this.update();
+    const work = this.#follow();
     this.#tellControls(label, option, work);
     return work;
+  }
+
+  /** Brings the outputs up to date with the controls, after executing the cell if its program is missing. */
+  async #follow() {
+    try {
+      if (!this.#starting) return await this.update();
+    } catch (error) {
+      if (!(error instanceof NotRun)) throw error;
+    }
+    this.#showState("computing");
+    await (this.#starting ??= this.#start());
+    if (this.chosen.size > 0) await this.update();
+  }
+
+  async #start() {
+    try {
+      if (this.#cell.prepare) return await this.#cell.prepare();
+      await this.#drag?.released; // an ordinary execution takes the slider away
+      await this.activate();
+    } catch (error) {
+      this.#showState(this.chosen.size > 0 ? "stale" : "");
+      throw error;
+    } finally {
+      this.#starting = undefined;
+    }
   }
 
   /** @type {(label: string, option: string, work: Promise<void>) => void} */

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
+import { NotRun } from "../../errors.js";
 import { controlType } from "../../outputs.js";
 import { LiveCell } from "./live.js";
 
@@ -117,4 +118,58 @@ test("after the cell has been run for a choice, its control hears of the run tha
   cell.answer();
   await activated;
   assert.deepEqual(cell.texts, ["run 3", "square 9"]);
+});
+
+test("a move executes a cell that has not been run, once, and its last position counts", async () => {
+  const cell = new FakeCell(),
+    live = new LiveCell(cell),
+    executions = [];
+  cell.prepare = () => new Promise((resolve) => executions.push(resolve));
+  const first = assert.rejects(live.choose("k", "2"), { name: "AbortError" });
+  await idle();
+  cell.fail(new NotRun());
+  await idle();
+  const last = live.choose("k", "3");
+  await idle();
+  assert.equal(cell.area.dataset.faultlineState, "computing");
+  executions[0]();
+  await idle();
+  cell.answer();
+  await Promise.all([first, last]);
+  assert.equal(executions.length, 1);
+  assert.deepEqual(cell.texts, ["run 3", "square 9"]);
+});
+
+test("a host that clears the outputs executes the cell when the slider is released", async () => {
+  const cell = new FakeCell(),
+    live = new LiveCell(cell),
+    { promise, resolve } = Promise.withResolvers();
+  let executions = 0;
+  cell.run = async () => {
+    executions++;
+    cell.execute();
+  };
+  live.hold("k", promise);
+  const first = live.choose("k", "2");
+  await idle();
+  cell.fail(new NotRun());
+  await idle();
+  const last = live.choose("k", "3");
+  assert.equal(executions, 0);
+  resolve();
+  await idle();
+  cell.answer();
+  await Promise.all([first, last]);
+  assert.equal(executions, 1);
+  assert.deepEqual(cell.texts, ["run 3", "square 9"]);
+});
+
+test("a program that is still missing after its execution is not executed again", async () => {
+  const cell = new FakeCell(),
+    live = new LiveCell(cell);
+  let executions = 0;
+  cell.prepare = async () => void executions++;
+  cell.repeat = () => Promise.reject(new NotRun());
+  await assert.rejects(live.choose("k", "2"), NotRun);
+  assert.equal(executions, 1);
 });

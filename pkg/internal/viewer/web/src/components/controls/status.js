@@ -1,21 +1,26 @@
-// Tells the reader, also through a screen reader, that a cell is running with a new choice.
+// Tells the reader, also through a screen reader, that a cell is running with a new value.
 
 import { html } from "../../dom.js";
 
-const quick = 100; // milliseconds; the text would only flicker for a result that arrives sooner
+// The text would only flicker for a result that arrives within the delay, in milliseconds. A slider
+// or a field asks for one result after another, and has little room beside it.
+const forChoice = { delay: 100, text: "Running… The result below is out of date." },
+  forOthers = { delay: 1000, text: "Running…" };
 
 export class RunStatus {
   node = html("span", { class: "faultline-status", role: "status" });
   /** @type {Promise<void> | undefined} */
   #work;
 
-  /** Shows that the work is running, until it ends or clear is called. @param {Promise<void>} work */
-  async follow(work) {
+  /**
+   * Shows that the work is running, until it ends or clear is called.
+   * @type {(work: Promise<void>, isChoice: boolean) => Promise<void>}
+   */
+  async follow(work, isChoice) {
+    if (!this.node.classList.contains("faultline-running")) this.clear();
     this.#work = work;
-    const timer = setTimeout(
-      () => this.#work === work && this.#show("Running… The result below is out of date.", true),
-      quick,
-    );
+    const { delay, text } = isChoice ? forChoice : forOthers,
+      timer = setTimeout(() => this.#work === work && this.#show(text, true), delay);
     const succeeded = await work.then(
       () => true,
       () => false, // the control reports the failure

@@ -5,20 +5,23 @@ import { CodeCell, isCodeCellModel } from "@jupyterlab/cells";
 import { NotebookActions } from "@jupyterlab/notebook";
 import { LiveCell } from "../../components/controls/live.js";
 import { NotRun, replaced } from "../../errors.js";
+import { markKey } from "../../components/outdated/origins.js";
+import { sceneType } from "../../outputs.js";
 import { outputsOf } from "./cells.js";
 import { kernelAdvice } from "./course.js";
 import { ask, isOurs } from "./request.js";
 import { ended } from "./setup.js";
 import { showExplanation } from "./explanation.js";
-import { runInPlace } from "./waiting.js";
+import { runAside, runInPlace } from "./waiting.js";
 
 /** @import { NotebookPanel } from "@jupyterlab/notebook" */
 /** @import { ICellModel, ICodeCellModel } from "@jupyterlab/cells" */
 /** @import { IOutput } from "@jupyterlab/nbformat" */
 /** @import { Widget } from "@lumino/widgets" */
-/** @import { Cell, Input, Reply } from "../../host.js" */
+/** @import { Cell, Input, Output, Reply } from "../../host.js" */
 
 const progressKey = "faultline_scenes";
+const failure = "The cell has failed: read its message, fix it, and try again.";
 const outputsClass = "faultline-outputs"; // by which components find their cell's outputs
 
 /** @type {Map<NotebookPanel["context"], LiveNotebook>} the views of a notebook share its context */
@@ -89,9 +92,23 @@ export const cellOf = (renderer) => entryOf(renderer)?.live;
  */
 export const isKept = async (renderer) => Boolean(await entryOf(renderer)?.isKept());
 
+/** @type {(cell: ICodeCellModel, outputs: Output[]) => void} The outputs must come from the reader's own kernel. */
+const replaceOutputs = (cell, outputs) => {
+  if (cell.isDisposed) return;
+  const { outputs: shown, sharedModel } = cell;
+  // JupyterLab does not pass shown.remove on to the model that is saved, but it does the reverse.
+  if (shown.length > outputs.length) sharedModel.updateOutputs(outputs.length, shown.length, []);
+  // add would append text to an earlier stream that it remembers, so it only makes room.
+  while (shown.length < outputs.length) shown.add({ output_type: "display_data", data: {}, metadata: {} });
+  outputs.forEach((output, i) => shown.set(i, /** @type {IOutput} */ (output)));
+  // Trust comes last, or it would run the scripts of the saved outputs. It draws all outputs
+  // again, which a scene would take for another move, and a scene needs no trust.
+  if (!cell.trusted && !outputs.some(({ data = {} }) => sceneType in data)) cell.trusted = true;
+};
+
 /** @type {(notebook: LiveNotebook, cell: ICodeCellModel, areas: Set<Widget>) => Cell} */
 const adapt = (notebook, cell, areas) => {
-  const { id, outputs: shown, sharedModel } = cell;
+  const { id } = cell;
   return {
     progress: {
       get: (question) => cell.getMetadata(progressKey)?.[question],
@@ -104,26 +121,20 @@ const adapt = (notebook, cell, areas) => {
     },
     areas: () => [...areas].filter(({ isDisposed }) => !isDisposed).map(({ node }) => node),
     outputs: () => (cell.isDisposed ? [] : outputsOf(cell).map(({ data }) => data)),
-    replaceOutputs: (outputs) => {
-      if (cell.isDisposed) return;
-      // JupyterLab does not pass shown.remove on to the model that is saved, but it does the reverse.
-      if (shown.length > outputs.length) sharedModel.updateOutputs(outputs.length, shown.length, []);
-      // add would append text to an earlier stream that it remembers, so it only makes room.
-      while (shown.length < outputs.length) shown.add({ output_type: "display_data", data: {}, metadata: {} });
-      outputs.forEach((output, i) => shown.set(i, /** @type {IOutput} */ (output)));
-    },
+    replaceOutputs: (outputs) => replaceOutputs(cell, outputs),
     showExplanation: (isOpen) => notebook.panels.forEach((panel) => showExplanation(panel, id, isOpen)),
     repeat: (input) => notebook.repeat(cell, input),
     hasRun: () => notebook.hasRun(cell),
     offer: () => "Run this cell",
     run: () => notebook.run(cell),
+    prepare: () => notebook.prepare(cell),
     settled: () => notebook.settled(cell),
     onExecute: (listener) =>
       notebook.addEventListener("execute", (event) => /** @type {CustomEvent} */ (event).detail === id && listener()),
   };
 };
 
-/** Dispatches "execute" with the id of a cell that is sent to the kernel. */
+/** Dispatches "execute" with the id of a cell that is sent to the kernel, and loses its outputs. */
 class LiveNotebook extends EventTarget {
   /** @type {NotebookPanel[]} the views, including closed ones */
   panels = [];
@@ -161,7 +172,7 @@ class LiveNotebook extends EventTarget {
       this.#executing.set(header.msg_id, { cell: metadata.cellId, done, finish });
       this.#given.add(metadata.cellId);
       this.#latest.set(metadata.cellId, header.msg_id);
-      this.dispatchEvent(new CustomEvent("execute", { detail: metadata.cellId }));
+      if (!metadata.faultlineAside) this.dispatchEvent(new CustomEvent("execute", { detail: metadata.cellId }));
       return;
     }
     const execution = this.#executing.get(parent_header?.msg_id);
@@ -204,18 +215,45 @@ class LiveNotebook extends EventTarget {
     }
   }
 
+  async #ready() {
+    await ended("tour"); // the kernel would wait too, but with a notice in place of the cell's outputs
+    await this.#context.sessionContext.ready;
+  }
+
   /** @param {ICodeCellModel} cell */
   async run(cell) {
     const { sessionContext } = this.#context;
-    await ended("tour"); // the kernel would wait too, but with the cell's outputs cleared
-    await sessionContext.ready;
+    await this.#ready();
     const content = this.panels.find(({ isDisposed }) => !isDisposed)?.content;
     if (!content) throw new Error("The notebook has been closed.");
     const widget = content.widgets.find(({ model }) => model === cell);
     if (!(widget instanceof CodeCell)) return;
-    if (!(await runInPlace(widget, () => NotebookActions.runCells(content, [widget], sessionContext)))) {
-      throw new Error("The cell has failed: read its message, fix it, and try again.");
-    }
+    if (!(await runInPlace(widget, () => NotebookActions.runCells(content, [widget], sessionContext))))
+      throw new Error(failure);
+  }
+
+  /**
+   * Gives the kernel the cell's program. The outputs stay, unless the cell fails or they are from older code.
+   * @param {ICodeCellModel} cell
+   */
+  async prepare(cell) {
+    const { sessionContext } = this.#context;
+    await this.#ready();
+    if (cell.isDisposed || this.hasRun(cell)) return; // the reader may have run it meanwhile
+    if (sessionContext.hasNoKernel) await sessionContext.startKernel();
+    const kernel = await this.#ourKernel(),
+      wasOutOfDate = Boolean(cell.getMetadata(markKey));
+    const result = await runAside(cell, kernel, (request) => this.#latest.get(cell.id) === request);
+    if (!result) return;
+    if (result.outputs.length > 0 && (wasOutOfDate || !result.succeeded)) replaceOutputs(cell, result.outputs);
+    if (!result.succeeded) throw new Error(failure);
+  }
+
+  async #ourKernel() {
+    const { sessionContext } = this.#context;
+    const kernel = sessionContext.session?.kernel;
+    if (kernel && (await isOurs(kernel))) return kernel;
+    throw new Error(`Controls need Faultline's kernel. ${kernelAdvice(sessionContext)}`);
   }
 
   /**
@@ -228,10 +266,8 @@ class LiveNotebook extends EventTarget {
   async repeat(cell, input) {
     const execution = this.#latest.get(cell.id);
     await this.settled(cell);
-    const { sessionContext } = this.#context;
-    const kernel = sessionContext.session?.kernel;
-    if (!kernel) throw new NotRun();
-    if (!(await isOurs(kernel))) throw new Error(`Controls need Faultline's kernel. ${kernelAdvice(sessionContext)}`);
+    if (!this.#context.sessionContext.session?.kernel) throw new NotRun();
+    const kernel = await this.#ourKernel();
     const { id, executionCount } = cell;
     const reply = await ask(kernel, "faultline_repeat_request", { ...input, cell: id, count: executionCount ?? 0 });
     if (reply.status === "aborted") throw replaced();

@@ -1,7 +1,8 @@
-// JupyterLab clears a cell's outputs when it runs. If a click on an output has run the
-// cell, a copy of the outputs stands in for them, so that nothing vanishes under the reader's hand.
+// JupyterLab clears a cell's outputs when it runs. These are the two ways in which an output
+// runs its own cell, so that nothing vanishes under the reader's hand.
 
 import { html } from "../../dom.js";
+import { NotRun } from "../../errors.js";
 import { controlType } from "../../outputs.js";
 
 const settling = 60; // frames, within which an output is drawn after its cell has ended
@@ -44,4 +45,31 @@ export const runInPlace = async ({ node, outputArea }, run) => {
     standIn.remove();
     if (hadFocus) returnFocus(node);
   }
+};
+
+/**
+ * Executes a cell without touching its outputs, and returns the new ones. It returns undefined if the
+ * cell has been run again or removed meanwhile, and rejects with NotRun if the kernel has dropped the request.
+ * @param {import("@jupyterlab/cells").ICodeCellModel} cell
+ * @param {import("@jupyterlab/services").Kernel.IKernelConnection} kernel
+ * @param {(request: string) => boolean} isLatest reports whether a message is the cell's latest execute_request
+ */
+export const runAside = async (cell, kernel, isLatest) => {
+  /** @type {import("../../host.js").Output[]} */
+  const outputs = [];
+  const request = { code: cell.sharedModel.getSource(), allow_stdin: false, stop_on_error: false },
+    future = kernel.requestExecute(request, true, { cellId: cell.id, faultlineAside: true });
+  future.onIOPub = (/** @type {Content} */ { header: { msg_type }, content }) => {
+    const output = { ...content, output_type: msg_type };
+    delete output.transient; // a notebook's file may not have it
+    if (["stream", "display_data", "execute_result", "error"].includes(msg_type)) outputs.push(output);
+  };
+  cell.executionCount = null;
+  cell.executionState = "running";
+  const reply = await future.done.catch(() => undefined); // the kernel has restarted
+  if (cell.isDisposed || !isLatest(future.msg.header.msg_id)) return undefined;
+  cell.executionCount = reply?.content.execution_count ?? null;
+  cell.executionState = "idle";
+  if (reply?.content.status !== "ok" && reply?.content.status !== "error") throw new NotRun();
+  return { outputs, succeeded: reply.content.status === "ok" };
 };
