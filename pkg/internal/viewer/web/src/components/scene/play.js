@@ -20,7 +20,7 @@ const secondsPerStep = 0.2; // of a machine
 const longestRun = 12; // seconds, apart from the pauses for captions
 const longestTurn = 6; // the same after a move in a game of turns
 const reading = { least: 0.8, perWord: 0.17 }; // seconds for a caption
-const aiming = 0.15; // the speed while the pointer is on a message that can be caught
+const aiming = 0.15; // the speed while the mouse is on a message that can be caught
 const hurry = 1.7; // how much faster a run plays after the first one, and in a game of turns
 
 export class Play {
@@ -60,6 +60,8 @@ export class Play {
   /** Whether the recorded run is being shown from its start, with neither a move nor a step back since. */
   #isReplay = false;
   #moving = false;
+  /** Whether the latest pointer on the stage is a mouse. A finger leaves :hover on whatever it has tapped. */
+  #hasMouse = false;
   /** @type {Intent[]} the move that is being made, and those that the reader has made meanwhile */ #pending = [];
   #drawn = "";
   /** @type {{index: number, text: string} | undefined} the last caption of an ended run, which a move must not bring back */
@@ -69,6 +71,7 @@ export class Play {
   constructor(scene, recording) {
     this.#scene = scene;
     this.#stage.drawBackdrop(scene.data.backdrop ?? "");
+    this.element.addEventListener("pointerover", ({ pointerType }) => (this.#hasMouse = pointerType === "mouse"));
     this.player = new Player(new Run(recording), () => this.#schedule());
     this.session = new Session(this.player, undefined);
     this.story = new Story(this.player.run);
@@ -217,7 +220,7 @@ export class Play {
       { length } = player.run;
     const isTurn = this.#from > 0 && this.#takesTurns;
     if (isTurn || (this.#plays > 1 && !this.#scene.data.catch && this.#from === 0)) seconds *= hurry;
-    if (this.#scene.data.catch && this.element.querySelector(".fs-message:hover")) seconds *= aiming;
+    if (this.#hasMouse && this.element.querySelector(".fs-message[role]:hover")) seconds *= aiming;
     const next = story.captions[story.captionAt(player.x) + 1]?.x ?? length,
       rest = length - this.#from,
       changes = story.changesAfter(this.#from),
