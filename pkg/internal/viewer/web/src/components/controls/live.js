@@ -95,13 +95,13 @@ export class LiveCell {
   choose(label, option) {
     this.chosen.set(label, option);
     this.isMoved = true;
-    const work = this.#follow();
+    const work = this.follow();
     this.#tellControls(label, option, work);
     return work;
   }
 
   /** Brings the outputs up to date with the controls, after executing the cell if its program is missing. */
-  async #follow() {
+  async follow() {
     try {
       if (!this.#starting) return await this.update();
     } catch (error) {
@@ -123,6 +123,12 @@ export class LiveCell {
     } finally {
       this.#starting = undefined;
     }
+  }
+
+  /** Forgets the choices for which the program has failed, so that the outputs count as up to date again. */
+  revert() {
+    this.chosen.clear();
+    this.#showState("");
   }
 
   /** @type {(label: string, option: string, work: Promise<void>) => void} */
@@ -228,8 +234,10 @@ export class LiveCell {
     for (const { label } of controlsIn(outputs.map(({ data = {} }) => data)))
       if (this.chosen.get(label) === values[label]) this.chosen.delete(label);
     const areas = this.#cell.areas();
-    // A shorter result must not scroll the notebook. A counterexample would leave a whole screen blank, however.
-    for (const area of areas) area.style.minHeight = area.querySelector(".fc-story") ? "" : `${area.offsetHeight}px`;
+    // A shorter result must not scroll the notebook. A counterexample or a scene's
+    // details would leave a whole screen blank, however.
+    for (const area of areas)
+      area.style.minHeight = area.querySelector(".fc-story, .fs-details > *") ? "" : `${area.offsetHeight}px`;
     const refocus = areas.map(keepFocus);
     this.#cell.replaceOutputs(outputs);
     for (const restore of refocus) restore();

@@ -21,6 +21,9 @@ const columns = [
 
 let cards = 0;
 
+/** @type {WeakSet<LiveCell>} the cells whose reader has submitted a design. Running a cell replaces its card. */
+const submitted = new WeakSet();
+
 /** @type {(element: HTMLElement, figure: Figure) => void} */
 const drawBar = (element, { share }) => {
   element.style.setProperty("--share", String(Math.min(Math.max(Number(share), 0), 1)));
@@ -40,6 +43,7 @@ export class Scorecard {
     { class: "fs-answers fs-submit" },
     button("Let Alice try", () => this.#submitDesign(), { "data-tone": "accent" }),
   );
+  #message = html("div", { class: "faultline-message", role: "status" });
   #plans = html("dl", { class: "fs-plans" });
   #announcement = html("p", { class: "fs-description", role: "status" });
   #results = html("div", { class: "fs-panel fs-results", role: "group", "aria-label": "The scorecard", tabindex: -1 });
@@ -64,7 +68,8 @@ export class Scorecard {
   constructor(data, cell) {
     this.data = data;
     this.#cell = cell;
-    this.#isRevealed = this.#isSubmitted = Boolean(cell?.progress.get(data.question));
+    this.#isRevealed = this.#isStored;
+    this.#isSubmitted = this.#isStored || Boolean(cell && submitted.has(cell));
     const titles = ["Press a trick to watch it", ...columns.map(({ short }) => short)];
     this.#table.append(
       html("thead", {}, html("tr", {}, ...titles.map((title) => html("th", { scope: "col" }, title)))),
@@ -78,6 +83,7 @@ export class Scorecard {
         this.#controls,
         this.#goals,
         this.#submit,
+        this.#message,
         this.tools,
       );
     this.#results.append(
@@ -92,7 +98,10 @@ export class Scorecard {
       html("div", { class: "fs-sides" }, design, this.#results),
       this.#announcement,
     );
-    this.#controls.addEventListener("change", () => this.#isSubmitted && this.#markPlayed());
+    this.#controls.addEventListener("change", () => {
+      this.#message.replaceChildren();
+      if (cell && this.#isSubmitted) submitted.add(cell); // a friend's design becomes the reader's own
+    });
     Object.assign(this.element, { scorecard: this }); // for hosts and tests
     this.#draw();
   }
@@ -104,23 +113,48 @@ export class Scorecard {
     this.#update();
   }
 
-  /** Stores that the reader has played. Somebody who has only seen a friend's design still gets to choose first. */
-  #markPlayed() {
-    this.#cell?.progress.set(this.data.question, { goals: this.#keptGoals() });
+  /** Whether the reader has ever seen the figures of their own design. A friend's design does not count. */
+  get #isStored() {
+    return Boolean(this.#cell?.progress.get(this.data.question));
   }
 
   #submitDesign() {
+    const cell = this.#cell;
     this.#isSubmitted = true;
-    this.#markPlayed();
+    if (cell) submitted.add(cell);
     this.#results.focus({ preventScroll: true }); // the button is about to be hidden
     this.#update();
-    this.#totals.scrollIntoView({ block: "nearest" });
+    if (this.#isRevealed) this.#totals.scrollIntoView({ block: "nearest" });
+    else if (cell) this.#runDesign(cell);
+  }
+
+  /**
+   * Runs the chosen design again, because the first attempt may have failed. If the program
+   * cannot run, the reader can still submit the design whose figures the card has.
+   * @param {LiveCell} cell
+   */
+  async #runDesign(cell) {
+    try {
+      await cell.follow();
+    } catch (error) {
+      if (isAborted(error)) return;
+      const goBack = button("Use the previous design instead", () => {
+        cell.revert();
+        this.#submitDesign();
+      });
+      this.#message.replaceChildren(html("pre", {}, messageOf(error)), html("div", { class: "fs-answers" }, goBack));
+      this.#message.scrollIntoView({ block: "nearest" });
+    }
   }
 
   /** Draws the card and announces its result, if the reader may see that by now. */
   #update() {
-    const { wanted, design } = this;
+    const { wanted, design } = this,
+      cell = this.#cell;
     this.#isRevealed ||= this.#isSubmitted && Object.keys(design).every((label) => design[label] === wanted[label]);
+    if (this.#isRevealed && cell && submitted.has(cell) && !this.#isStored)
+      cell.progress.set(this.data.question, { goals: [] });
+    this.#message.replaceChildren();
     this.#closeReplay();
     this.#draw();
     const { scorecard, goals } = this.data,
@@ -155,6 +189,11 @@ export class Scorecard {
     this.#hideUnknownControls();
     try {
       await cell.update();
+    } catch (error) {
+      if (isAborted(error)) throw error;
+      cell.revert();
+      this.#drawControls();
+      throw error;
     } finally {
       for (const [label, option] of Object.entries(design))
         if (cell.chosen.get(label) === option) cell.chosen.delete(label);
@@ -182,7 +221,7 @@ export class Scorecard {
     }
     for (const row of rows) this.#drawRow(row);
     this.#drawGoals();
-    const isPlayed = this.#isSubmitted;
+    const isPlayed = this.#isRevealed || this.#isStored;
     set(this.element, { "data-judged": isPlayed, "data-played": isPlayed, "data-revealed": this.#isRevealed });
     this.element.dispatchEvent(new Event("faultline-progress", { bubbles: true }));
   }
@@ -223,7 +262,7 @@ export class Scorecard {
       earlier = this.#keptGoals(),
       held = goals.filter((goal) => goal.reached && this.#isRevealed).map(({ text }) => text),
       reached = [...new Set([...earlier, ...held])];
-    if (held.length > 0 && this.#cell?.progress.get(question)) this.#cell.progress.set(question, { goals: reached });
+    if (held.length > 0 && this.#isStored) this.#cell?.progress.set(question, { goals: reached });
     const items = [...new Set([...goals.map(({ text }) => text), ...earlier])].map((text, i) => {
       const holds = held.includes(text),
         isEarlier = !holds && reached.includes(text),
