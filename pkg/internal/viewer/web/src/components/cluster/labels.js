@@ -5,6 +5,7 @@ import { overlap, stageWidth } from "./boxes.js";
 import { list, textWidth } from "./widgets.js";
 import { brief } from "./plain.js";
 import { flightKey } from "./run.js";
+import { messageSize } from "./swarm.js";
 
 /** @import { Run } from "./run.js" */
 /** @typedef {{ flight: import("./types.js").Flight, x: number, y: number }} Spot A message and where it is. */
@@ -32,11 +33,12 @@ export class Labels {
   draw(run, spots, least, texts) {
     const size = Math.max(run.processes.length <= 2 ? 14 : 12.5, least);
     set(this.element, { "font-size": size });
-    const { radius, kinds } = run.recording;
+    const { radius, kinds } = run.recording,
+      growth = 1.3 * (messageSize(run, least) - messageSize(run)); // of an envelope, towards each side
     const taken = [
       ...run.processes.map(({ x, y }) => ({ x, y, dx: radius + 2, dy: radius + 10 })),
       ...texts,
-      ...spots.map(({ x, y }) => ({ x, y, dx: 10, dy: 8 })),
+      ...spots.map(({ x, y }) => ({ x, y, dx: 10 + growth, dy: 8 + growth })),
     ];
     /** @type {{ key: string, side: number, text: string, colour: string, x: number, y: number }[]} */
     const labels = [];
@@ -58,7 +60,12 @@ export class Labels {
         [-dx, -16],
         [dx, 16],
         [-dx, 16],
-      ].map(([right, down]) => ({ x: x + right, y: y + down + Math.sign(down) * (dy - 7), dx, dy }));
+      ].map(([right, down]) => ({
+        x: x + right + Math.sign(right) * growth,
+        y: y + down + Math.sign(down) * (dy - 7 + growth),
+        dx,
+        dy,
+      }));
       const side = [this.sides.get(key) ?? 0, ...boxes.keys()].find(
         (i) => boxes[i].x > dx && boxes[i].x < stageWidth - dx && !taken.some((other) => overlap(other, boxes[i]) > 0),
       );

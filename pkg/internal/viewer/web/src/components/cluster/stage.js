@@ -85,18 +85,19 @@ export class Stage {
     this.player = player;
     this.offerMoves = offerMoves;
     this.terms = new Terms(player.run);
-    /** @type {Flight | undefined} */
-    let caught;
+    let isOnMessage = false;
     this.element.addEventListener("pointerdown", (event) => {
-      const onProcess = event.target instanceof Element && event.target.closest(".fc-process");
-      caught = onProcess ? undefined : this.swarm.find(event);
+      const target = /** @type {Element} */ (event.target),
+        caught = target.closest(".fc-process") ? undefined : this.swarm.find(event);
       if (caught) player.select({ message: flightKey(caught) });
+      isOnMessage = Boolean(caught ?? target.closest(".fc-message, .fc-labels"));
     });
-    this.element.addEventListener("click", (event) => {
-      if (caught)
-        player.select({ message: flightKey(caught) }); // and not the link beneath it
+    // The moves for a selected message can push the stage down, so the click may land on something else.
+    const click = (/** @type {MouseEvent} */ event) => {
+      if (isOnMessage && event.detail > 0) event.stopPropagation();
       else if (event.target === this.element) player.select(undefined);
-    });
+    };
+    this.element.addEventListener("click", click, { capture: true });
   }
 
   /** Keeps texts at 12 pixels or more where the stage is scaled down to the width of a phone. */
@@ -319,7 +320,7 @@ export class Stage {
       key = flightKey(f);
     const p = player.run.processes[f.from],
       q = player.run.processes[f.to],
-      size = messageSize(player.run);
+      size = messageSize(player.run, this.least);
     const tail = {
       class: "fc-tail",
       d: "M0-.7L-3.8 0L0 .7",
@@ -374,7 +375,7 @@ export class Stage {
     list(
       this.messages,
       shown.filter((f) => !swarms(f)),
-      (f) => this.keyOf(f),
+      (f) => `${this.keyOf(f)} ${this.least}`,
       (f) => this.createMessage(f),
       (g, f) => {
         const flying = inFlight(f, frame),
@@ -390,7 +391,7 @@ export class Stage {
         }
         const at = along(run, f.from, f.to, part);
         set(g, { transform: translate(...at), "data-lost": Boolean(f.fate) && done && !flying });
-        set(g.children[0], { r: Math.max(16, this.least) }); // at least 24 pixels across
+        set(g.children[0], { r: Math.max(16, 1.25 * this.least) }); // at least 24 pixels across
         if (stale)
           set(g, {
             "data-held": held,

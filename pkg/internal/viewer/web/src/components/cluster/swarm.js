@@ -10,8 +10,11 @@ import { list } from "./widgets.js";
 const fine = 10; // the paths count in tenths, because integers are faster to write and to parse
 const reach = 13; // how far from a message a click still selects it
 
-/** @type {(run: Run) => number} Returns the radius of a message on the stage. */
-export const messageSize = (run) => (run.recording.radius > 20 ? 7 : 5);
+/**
+ * Returns the radius of a message on the stage. Among few processes, it grows with the smallest font size on a phone.
+ * @type {(run: Run, least?: number) => number}
+ */
+export const messageSize = (run, least = 0) => (run.recording.radius > 20 ? Math.max(0.6 * least, 7) : 5);
 
 /** @type {(u: number) => string} Returns an envelope of 24 by 18 units with a gap below its flap, as a relative path. */
 const envelope = (u) =>
