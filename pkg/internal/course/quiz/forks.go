@@ -52,8 +52,9 @@ func forkedChain(r *sim.Rand) (Question, bool) {
 	for _, b := range stale {
 		heads = append(heads, b.ID.String())
 	}
+	spec := chart.Spec{Title: "A blockchain with forks", Width: 340} // a phone would shrink a wider one, and its mark
 	q := Question{
-		Picture:     chart.ForkTree(chart.Spec{Title: "A blockchain with forks"}, chart.Forks{Blocks: blocks, Heads: heads}),
+		Picture:     chart.ForkTree(spec, chart.Forks{Blocks: blocks, Heads: heads}),
 		Description: fmt.Sprintf("Numbering the blocks in order of arrival, block %s. Ann's payment is in block %d.", enumerate(links), numbers[paid.ID]),
 		Units:       counted("confirmation"), Simulated: true,
 		Explanation: "Ann's block is on a branch that lost the race, so her payment has no confirmations. It has to be included in another block before it counts. " +

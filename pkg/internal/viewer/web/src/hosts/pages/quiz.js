@@ -4,7 +4,7 @@
 import { answerIn, blankAnswer, checkedKey, fieldKey, isRight, read } from "../../components/quiz/answer.js";
 import { formOf } from "../../components/quiz/form.js";
 import { retiredQuizzes } from "../../components/quiz/retired.js";
-import { html } from "../../dom.js";
+import { html, setText } from "../../dom.js";
 import { messageOf } from "../../errors.js";
 import { download } from "./download.js";
 
@@ -99,16 +99,38 @@ export const fillFold = async (fold) => {
   fold.lastElementChild?.replaceWith(...sections, html("p", {}, result));
 };
 
-/** @param {Field[]} fields */
-const scoreOf = (fields) => {
-  const answered = fields.filter((field) => answerIn(load(field).text)),
-    checked = answered.filter((field) => load(field).checked);
-  const right = checked.filter((field) => {
-    const { value } = read(answerIn(load(field).text), field);
-    return value !== undefined && field.key && isRight(value, field.key);
+/** The outcomes that the result lists, with their headings. */
+const unfinished = { wrong: "Wrong", unchecked: "Not yet checked", blank: "Not answered" };
+
+/** @type {(field: Field) => "right" | keyof typeof unfinished} */
+const outcomeOf = (field) => {
+  const { text, checked } = load(field);
+  if (!answerIn(text)) return "blank";
+  if (!checked) return "unchecked";
+  const { value } = read(answerIn(text), field);
+  return value !== undefined && field.key && isRight(value, field.key) ? "right" : "wrong";
+};
+
+/**
+ * Shows the score, and links to the questions that are not yet right.
+ * @type {(result: HTMLElement, fields: Field[]) => void}
+ */
+const showResult = (result, fields) => {
+  const having = (/** @type {string} */ outcome) => fields.filter((field) => outcomeOf(field) === outcome),
+    linkTo = (/** @type {Field} */ { question, number }) =>
+      html("a", { href: `#question-${question}`, "aria-label": `Question ${number}` }, String(number));
+  const answered = fields.length - having("blank").length,
+    [score, list] = result.querySelectorAll(".score, .unfinished");
+  setText(
+    score,
+    `You have answered ${answered} of ${fields.length} questions, and ${having("right").length} correctly.`,
+  );
+  const rows = Object.entries(unfinished).flatMap(([outcome, heading]) => {
+    const links = having(outcome).flatMap((field) => [" ", linkTo(field)]);
+    return links.length > 0 ? html("p", {}, html("b", {}, `${heading}:`), ...links) : [];
   });
-  const unchecked = answered.length - checked.length;
-  return `You have answered ${answered.length} of ${fields.length} questions, and ${right.length} correctly.${unchecked > 0 ? ` You have not yet checked ${unchecked} of your answers.` : ""}`;
+  // A press on a link makes a field lose the focus and report a change, so the links must stay until the click.
+  if (list.textContent !== rows.map((row) => row.textContent).join("")) list.replaceChildren(...rows);
 };
 
 /** @param {Content} notebook */
@@ -162,7 +184,7 @@ export const startQuiz = (result) => {
     fields = sections.map(fieldOf);
   const say = (/** @type {string} */ selector, /** @type {string} */ text) =>
     result.querySelector(selector)?.replaceChildren(text);
-  const showScore = () => say(".score", scoreOf(fields));
+  const showScore = () => showResult(result, fields);
   sections.forEach(addForm);
   for (const type of ["input", "change", "submit"]) addEventListener(type, showScore);
   onChangeElsewhere(showScore);
