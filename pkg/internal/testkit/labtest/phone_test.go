@@ -94,3 +94,25 @@ func TestSiteWarnsAPhone(t *testing.T) {
 	lab.inFront(lesson)
 	lab.arrive(warmUp) // without a second warning
 }
+
+func TestMenusFitAPhone(t *testing.T) {
+	sample.Slow(t)
+	t.Parallel()
+	lab := publishWithoutGo(t).browser()
+	lab.takeDevice(390, 844, true)
+	lab.warned(clockExercise)
+	lab.hands().Tap(continueLab)
+	lab.inFront(clockExercise)
+	for _, width := range []int64{390, 320} {
+		lab.takeDevice(width, 640, true)
+		for _, menu := range []string{"File", "Edit", "Run"} {
+			lab.tapMenu(menu)
+			lab.until(time.Minute, "see the menu", `document.querySelector(".lm-Menu")`)
+			lab.hands().Screenshot(fmt.Sprint("phone-menu-", menu, "-", width))
+			lab.until(10*time.Second, "see the whole width of the menu "+menu, fmt.Sprintf(`(menu => (({ left, right, bottom }) =>
+				left >= 0 && right <= %d && bottom <= 640 && menu.scrollWidth <= menu.clientWidth)(menu.getBoundingClientRect()))(document.querySelector(".lm-Menu"))`, width))
+			lab.hands().Press("Escape")
+		}
+		lab.expectDownload("Lamport", func() { lab.tapMenu("File", "Download") })
+	}
+}
