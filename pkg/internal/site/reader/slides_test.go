@@ -168,3 +168,58 @@ func TestSlidesPrintWithAllFiguresAndAnswers(t *testing.T) {
 		}
 	}
 }
+
+func TestASlideGrowsAgainAfterItsDetails(t *testing.T) {
+	sample.Slow(t)
+	v := newVisitor(t, ours)
+	v.openSlides("")
+	c := v.cell("raft")
+	v.showCell(c.index)
+	p := v.sceneIn(area(c.index))
+	p.bet(true)
+	p.finish()
+	scale := "Number(" + find(area(c.index)) + ".style.scale)"
+	before := webtest.Value[float64](v.Browser, scale)
+	p.Click(p.button("Details"))
+	p.Aim(p.button("Close the details"))
+	v.Screenshot("slides-details")
+	v.checkFit()
+	v.Do(p.scene + `.querySelector(".faultline-cluster").style.minHeight = "1200px"`) // scripted: an instructor's scene may have taller details
+	v.Until(patience, "see the slide shrink", scale+" < 0.5")
+	p.Click(p.button("Close the details"))
+	v.Settle()
+	v.Screenshot("slides-after-details")
+	v.wantAtLeast("the scale after the details", scale, before/1.1)
+	v.checkFit()
+}
+
+func TestTheNotesFollowTheSlides(t *testing.T) {
+	sample.Slow(t)
+	v := newVisitor(t, ours)
+	const notes = `open("", "faultline-notes")`
+	read := func(text string) {
+		t.Helper()
+		v.Front()
+		v.Until(patience, "read "+text, fmt.Sprintf(`%s.document.body.textContent.includes(%q)`, notes, text))
+	}
+	v.openSlides("")
+	for _, address := range []string{webtest.Value[string](v.Browser, "location.href"), v.address + "read/slides.html"} {
+		v.Visit(address)
+		p := v.sceneIn(area(v.cell("cap").index))
+		v.Until(patience, "see the slides", "Reveal.isReady()")
+		v.showCell(v.cell("cap").index)
+		p.bet(true)
+		v.Press("S")
+		read("CAP theorem")
+
+		v.Do(`(window.isOld = true, setTimeout(() => location.reload()))`)
+		v.Until(patience, "see the slides again", "!window.isOld && Reveal.isReady()")
+		v.showCell(v.cell("raft").index)
+		v.Until(patience, "find a new window instead of the old notes", notes+`.document.body.textContent === ""`)
+		v.Do(notes + ".close()")
+		v.Front()
+		v.Click(find(".tools button"))
+		read("Raft")
+		v.Do(notes + ".close()")
+	}
+}

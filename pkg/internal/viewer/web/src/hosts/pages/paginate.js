@@ -4,6 +4,7 @@
 import { html } from "../../dom.js";
 
 const narrowestFigure = 560; // pixels, which a slider needs with its label
+const leastGrowth = 1.1;
 
 /** Page is one slide: a title, a column of text, and at most one figure beside it. */
 class Page {
@@ -99,15 +100,17 @@ const joinAnswers = (section) => {
 };
 
 /**
- * Keeps the only child of a box scaled so that it fits. It never grows again, or a
- * slider would move under the pointer whenever its result changes in height.
- * @type {(box: HTMLElement, scale: number) => void}
+ * Keeps the only child of a box scaled so that it fits. It does not grow by small steps,
+ * or the buttons would move under the pointer whenever a text loses a line.
+ * @type {(box: HTMLElement, largest: number) => void}
  */
-const keepFitted = (box, scale) => {
+const keepFitted = (box, largest) => {
   const content = /** @type {HTMLElement} */ (box.firstElementChild);
+  let scale = largest;
   const fit = () => {
     if (content.offsetHeight === 0) return; // the slide is hidden
-    scale = Math.min(scale, box.clientWidth / content.scrollWidth, box.clientHeight / content.offsetHeight);
+    const fitting = Math.min(largest, box.clientWidth / content.scrollWidth, box.clientHeight / content.offsetHeight);
+    if (fitting < scale || fitting > scale * leastGrowth) scale = fitting;
     content.style.scale = String(scale);
   };
   new ResizeObserver(fit).observe(content);

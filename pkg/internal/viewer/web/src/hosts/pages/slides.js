@@ -2,6 +2,7 @@
 
 import { html } from "../../dom.js";
 import { PageCell } from "./cell.js";
+import { openNotes, startNotes } from "./notes.js";
 import { paginate } from "./paginate.js";
 
 const { Reveal } = /** @type {any} */ (globalThis);
@@ -30,20 +31,11 @@ const isInFigure = (target) => target instanceof Element && target.closest(".fig
 
 const leaveFigure = () => /** @type {HTMLElement | null} */ (document.activeElement)?.blur();
 
-/** @type {Window | null} the lecturer's own window, which the audience does not see */
-let speaker = null;
-
-const showNotes = () => {
-  if (!speaker || speaker.closed) return;
-  const notes = [...Reveal.getCurrentSlide().querySelectorAll(".notes")].map((aside) => aside.cloneNode(true));
-  speaker.document.title = "Speaker notes";
-  speaker.document.body.style.font = "20px/1.5 system-ui, sans-serif";
-  speaker.document.body.replaceChildren(...(notes.length > 0 ? notes : ["This slide has no notes."]));
-  speaker.onkeydown = ({ key }) => {
-    if (key === "ArrowRight" || key === "PageDown") Reveal.next();
-    if (key === "ArrowLeft" || key === "PageUp") Reveal.prev();
-  };
-};
+/** @type {(event: KeyboardEvent, letter: string) => boolean} Reports whether a key is this letter, and is not typed into a field. */
+const isShortcut = ({ key, ctrlKey, metaKey, altKey, target }, letter) =>
+  key.toLowerCase() === letter &&
+  !(ctrlKey || metaKey || altKey) &&
+  !(target instanceof Element && target.matches('textarea, [type="text"]'));
 
 /**
  * A figure that has the focus gets the arrow keys and Space. Page Up and Page Down, which
@@ -53,9 +45,8 @@ const showNotes = () => {
 const press = (event) => {
   if ((event.ctrlKey || event.metaKey) && event.key === "p") {
     location.search = "print-pdf";
-  } else if (event.key === "s" && !isInFigure(event.target)) {
-    speaker = open("", "faultline-notes", "popup,width=560,height=720");
-    showNotes();
+  } else if (isShortcut(event, "s")) {
+    openNotes();
   } else if (isInFigure(event.target) && ["PageDown", "PageUp", "Escape"].includes(event.key)) {
     leaveFigure();
     if (event.key === "PageDown") Reveal.next();
@@ -87,7 +78,7 @@ if (printing) {
 } else {
   addEventListener("keydown", press, { capture: true });
   Reveal.on("slidechanged", leaveFigure);
-  Reveal.on("slidechanged", showNotes);
+  startNotes();
   for (const type of ["ready", "slidechanged", "fragmentshown"]) Reveal.on(type, wake);
 }
 Reveal.initialize({
@@ -104,5 +95,5 @@ Reveal.initialize({
   postMessage: false,
   pdfSeparateFragments: false,
   pdfMaxPagesPerSlide: 1,
-  keyboardCondition: (/** @type {KeyboardEvent} */ event) => !isInFigure(event.target),
+  keyboardCondition: (/** @type {KeyboardEvent} */ event) => !isInFigure(event.target) || isShortcut(event, "f"),
 });
