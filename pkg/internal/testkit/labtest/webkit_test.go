@@ -83,7 +83,8 @@ func startWebKit(t *testing.T, page string) *webDriver {
 	d := &webDriver{t, func(command string, parameters map[string]any) (any, error) {
 		return postCommand(address+map[string]string{
 			"Navigate": "url", "SetWindowRect": "window/rect", "ExecuteScript": "execute/sync",
-			"ElementClick": fmt.Sprint("element/", parameters["id"], "/click"),
+			"ElementClick":    fmt.Sprint("element/", parameters["id"], "/click"),
+			"ElementSendKeys": fmt.Sprint("element/", parameters["id"], "/value"),
 		}[command], parameters)
 	}}
 	d.must("SetWindowRect", map[string]any{"width": 1366, "height": 900})
