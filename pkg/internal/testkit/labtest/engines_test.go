@@ -14,7 +14,7 @@ func (d *webDriver) presentAndAnswer() {
 	)
 	turnTo := func(topic string) {
 		d.await(fmt.Sprintf(`window.Reveal?.isReady() && (Reveal.slide(Reveal.getSlides().findIndex(slide =>
-			slide.querySelector(".faultline-scene") && slide.querySelector(".notes")?.textContent.includes(%q)), 0, 99), true)`, topic))
+			slide.querySelector(".faultline-scene") && slide.textContent.includes(%q)), 0, 99), true)`, topic))
 	}
 	press := func(name string) {
 		d.click(fmt.Sprintf(`[...%s.querySelectorAll("button")].find(b => b.textContent === %q)`, scene, name))
