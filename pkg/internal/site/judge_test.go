@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"go/types"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -154,16 +155,62 @@ func TestOneJudge(t *testing.T) {
 	}
 }
 
-func passedByGrader(t *testing.T, grader *verdict.Grader, n *notebook.Notebook, points int) (passed []string) {
+// withoutNetwork lacks some packages, as a site does.
+type withoutNetwork struct{ program.Packages }
+
+func (p withoutNetwork) Import(path string) (*types.Package, error) {
+	if slices.Contains([]string{"net/http", "os/exec", "C"}, path) {
+		return kernel.NewLibrary(kernel.Index{}, nil, "").Import(path)
+	}
+	return p.Packages.Import(path)
+}
+
+func TestVerdictRefusesAnImportInTheGradersWords(t *testing.T) {
+	sample.Slow(t)
+	root, _ := filepath.Abs("../../..")
+	grader, tools := judges(t, root)
+	for _, code := range []string{
+		"import \"net/http\"\nvar _ = http.Get",
+		"import \"net/http\"\nfunc init() { http.Get(``) }",
+		"import _ \"net/http\"",
+		"import web \"net/http\"\nfunc (p *Process) client() *web.Client { return nil }",
+		"import \"os/exec\"\nfunc (p *Process) run() { exec.Command(``) }",
+		"import \"C\"\nvar _ C.int",
+		"import \"unsafe\"\nvar _ = unsafe.Sizeof(0)",
+		"import \"net/url\"\nvar _ = url.Parse\nvar _ int = `also wrong`",
+	} {
+		const tick = "func (p *Process) tick"
+		n := variant{}.notebook(t)
+		answer := n.Cells[slices.IndexFunc(n.Cells, func(c *notebook.Cell) bool { return strings.Contains(c.Source, tick) })]
+		answer.Source = code + "\n" + answer.Source
+		want := graded(t, grader, n).Error
+		out := (&program.Book{Packages: withoutNetwork{tools}}).Run(program.Run{
+			Source: verdictCell(lamportclock.Exercise, 100), Notebook: program.NotebookOf(cellsOf(t, n)),
+		})
+		if !strings.Contains(want, "graded code may not") || len(out.Problems) != 1 || !strings.HasSuffix(out.Problems[0].Message, want) {
+			t.Errorf("for %q the grader says %q, and Verdict %q", code, want, out.Problems)
+		}
+	}
+}
+
+func graded(t *testing.T, grader *verdict.Grader, n *notebook.Notebook) verdict.Verdict {
 	path := filepath.Join(t.TempDir(), "04b-lamport-clock.ipynb")
 	if err := n.Write(path); err != nil {
 		t.Fatal(err)
 	}
 	reports, err := grader.Grade(t.Context(), []collect.Submission{{Name: path, Path: path}})
-	if err != nil || !reports[0].Judged() || reports[0].Score != points {
-		t.Fatalf("want %d points from the grader, got %+v (%v)", points, reports, err)
+	if err != nil {
+		t.Fatal(err)
 	}
-	for _, c := range reports[0].Checks {
+	return reports[0]
+}
+
+func passedByGrader(t *testing.T, grader *verdict.Grader, n *notebook.Notebook, points int) (passed []string) {
+	report := graded(t, grader, n)
+	if !report.Judged() || report.Score != points {
+		t.Fatalf("want %d points from the grader, got %+v", points, report)
+	}
+	for _, c := range report.Checks {
 		if c.Passed {
 			passed = append(passed, c.Name)
 		}

@@ -247,6 +247,8 @@ func (u *Unit) title() string {
 		return u.key
 	case len(u.Names) > 0:
 		return strings.Join(u.Names, ", ")
+	case u.kind == "var":
+		return "_"
 	}
 	return "init"
 }

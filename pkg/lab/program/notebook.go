@@ -133,7 +133,8 @@ func (b *Book) runCheck(n *Notebook, r Run) (out Outcome, isCheck bool) {
 		return out, true
 	}
 	stubs := NewStubs(cells)
-	if stubs.compile(b.Packages, exercise, names) && len(stubs.Notes) > 0 {
+	compiles := stubs.compile(b.Packages, exercise, names)
+	if compiles && len(stubs.Notes) > 0 {
 		if rest := b.runGraded(stubs.Cells, r); len(rest.Problems) == 0 {
 			rest.Notes = slices.Concat(Replaced(stubs.Cells, exercise, names...), stubs.Notes, rest.Notes)
 			if stubs.InAnswer {
@@ -144,6 +145,8 @@ func (b *Book) runCheck(n *Notebook, r Run) (out Outcome, isCheck bool) {
 	}
 	if stubs.Lost != "" {
 		out.Problems = []Problem{{Cell: r.Number, Message: stubs.Lost}}
+	} else if !compiles && stubs.refusal != "" { // the grader says this before it compiles, so a missing package does not matter
+		out.Problems = []Problem{{Cell: r.Number, Message: noPoints + stubs.refusal}}
 	}
 	return out, true
 }

@@ -34,6 +34,8 @@ type Stubs struct {
 	// Lost is set if the code needs an earlier part of the project whose copy the notebook has lost.
 	// It says so, and how to restore the copy. Such a submission cannot be judged.
 	Lost string
+
+	refusal string // why the grader would refuse the cells, after compile has failed
 }
 
 // NewStubs starts from the cells of a submission, and replaces what does not parse.
@@ -208,7 +210,7 @@ func (s *Stubs) compile(packages Packages, exercise string, names []string) bool
 		}
 		units, imports := Answer(cells, exercise, names...)
 		code, err := Submission(units, imports, exercise)
-		if refusal := Inspect(code, exercise); err != nil || refusal != "" {
+		if s.refusal = Inspect(code, exercise); err != nil || s.refusal != "" {
 			if s.Screen(exercise) {
 				continue
 			}

@@ -95,6 +95,7 @@ func TestWhatACellSees(t *testing.T) {
 		{"a broken cell hides an older one", "const f = 1---const (\n\tf = 2 +\n)--->%%\nprintln(f)", "refused|`f` is declared in code cell 2 from the top, which does not compile (line 3", ""},
 		{"a broken cell below", ">%%\nf()---func f() {\nx := 1\n}", "refused|`f`, from code cell 2 from the top, does not compile (line 2", ""},
 		{"a broken max", "func max(a, b int) int { return c }--->%%\nprintln(max(1, 2))", "refused|`max`, from code cell 1", ""},
+		{"a broken blank variable", "var n int---var _ = func() int { n = typo; return n }()--->%%\nprintln(n)", "refused|`_`, from code cell 2", ""},
 		{"a broken init", "var n int---func init() { n = typo }--->%%\nprintln(n)", "refused|`init`, from code cell 2", ""},
 		{"an init that does not parse", "var n int---func init() { n = 1--->%%\nprintln(n)", "refused|`init` is declared in code cell 2", ""},
 		{"an init for an older function", "+var n int\nfunc f() int { return 1 }\nfunc init() { n = f() }---+func f(int) {}--->%%\nprintln(n)", "main", ""},
