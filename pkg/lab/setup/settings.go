@@ -18,8 +18,8 @@ const (
 
 	// modules is a folder of Python packages that JupyterLab has before the
 	// installed ones: the server's part of an exercise's buttons, and exporters.
-	// nbconvert takes the first exporter of a name, so HTML and PDF are ours: its
-	// own PDF needs LaTeX, and its HTML cuts pictures on paper.
+	// nbconvert takes the first exporter of a name, so HTML, PDF and Markdown are ours: its
+	// own PDF needs LaTeX, its HTML cuts pictures on paper, and none marks outputs that are out of date.
 	modules = "share/faultline/modules"
 )
 
@@ -99,6 +99,7 @@ Version: 1
 	modules + "/faultline_export-1.dist-info/entry_points.txt": `[nbconvert.exporters]
 html = faultline_export:PageExporter
 pdf = faultline_export:PrintExporter
+markdown = faultline_export:TextExporter
 `,
 	"share/jupyter/nbconvert/templates/faultline/index.html.j2": exportTemplate,
 	"share/jupyter/nbconvert/templates/faultline/conf.json": `{"base_template": "lab", "mimetypes": {"text/html": true, "application/pdf": true}}

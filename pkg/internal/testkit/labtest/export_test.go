@@ -124,17 +124,78 @@ func TestAnExportFromTheMenuLooksLikeTheNotebook(t *testing.T) {
 	}
 }
 
+// The student edits a cell, and exports before the lab has marked it or saved the notebook.
+func TestAnExportMarksWhatIsOutOfDate(t *testing.T) {
+	const note = "Out of date."
+	lab := Start(t)
+	const text = `{"nbformat": 4, "nbformat_minor": 5, "metadata": {"language_info": {"name": "go"},
+"kernelspec": {"display_name": "Go (gonb)", "language": "go", "name": "gonb"}}, "cells": [
+{"cell_type": "code", "id": "rate", "metadata": {}, "execution_count": 1, "source": "const rate = 1", "outputs": []},
+{"cell_type": "code", "id": "uses", "metadata": {}, "execution_count": 2, "source": "%%\nprintln(rate)", "outputs": [{"output_type": "stream", "name": "stdout", "text": "old result"}]},
+{"cell_type": "code", "id": "other", "metadata": {}, "execution_count": 3, "source": "%%\nprintln(2)", "outputs": [{"output_type": "stream", "name": "stdout", "text": "true result"}]}]}`
+	if err := os.WriteFile(filepath.Join(lab.Dir, "rates.ipynb"), []byte(text), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	lab.Open("rates.ipynb")
+	editAndExport := func(source, format string) string {
+		return lab.hands().Download(func() {
+			within(lab, time.Minute, "edit and export", chromedp.Evaluate[bool](script(fmt.Sprintf(`(
+				panel.content.model.cells.get(0).sharedModel.setSource(%q),
+				jupyterapp.commands.execute("notebook:export-to-format", {format: %q}), true)`, source, format))))
+		})
+	}
+	exported := editAndExport("const rate = 2", "html")
+	markdown := string(lab.export("markdown", "rates.ipynb"))
+	if above, _, _ := strings.Cut(markdown, "old result"); !strings.Contains(above, note) || strings.Count(markdown, note) != 1 {
+		t.Errorf("the Markdown does not mark only the old result:\n%s", markdown)
+	}
+	editAndExport("const rate = 1", "pdf")
+	if bytes.Contains(lab.export("html", "rates.ipynb"), []byte(note)) {
+		t.Error("the mark has outlived the edit")
+	}
+
+	lab = lab.newTab()
+	within(lab, time.Minute, "open the downloaded page", chromedp.Navigate("file://"+exported))
+	lab.snapshot("export-out-of-date")
+	const outputs = `[...document.querySelectorAll(".jp-OutputArea-output")].map(e => e.innerText.trim().split(" The ")[0])`
+	if got := within(lab, time.Minute, "read the page", chromedp.Evaluate[[]string](outputs)); !slices.Equal(got, []string{note, "old result", "true result"}) {
+		t.Errorf("the page shows %q", got)
+	}
+}
+
+// The server's PATH has a browser that fails.
+func TestAFailedPDFNamesTheCauseAndTheFix(t *testing.T) {
+	bin := t.TempDir()
+	// The test's own browser is started through the same PATH.
+	const browser = "#!/bin/sh\ncase \"$*\" in *--print-to-pdf*) echo '<b>100% full</b>' >&2; exit 3;; esac\nPATH=${PATH#*:} exec chromium \"$@\"\n"
+	if err := os.WriteFile(filepath.Join(bin, "chromium"), []byte(browser), 0o755); err != nil {
+		t.Fatal(err)
+	}
+	lab := Start(t)
+	t.Setenv("PATH", bin+string(os.PathListSeparator)+os.Getenv("PATH"))
+	lab = lab.startAnother()
+	lab.Open(lab.Write("report.ipynb", "const rate = 1"))
+	lab.chooseExport("PDF")
+	lab.until(2*time.Minute, "read why", `(text => text.includes("chromium ended with status 3 (<b>100% full</b>). Instead, export the notebook as HTML") &&
+		!text.includes("nbconvert"))(document.querySelector(".jp-Dialog").innerText)`)
+	lab.until(time.Minute, "see the progress end", `!document.body.innerText.includes("Printing")`)
+	lab.snapshot("export-failed")
+}
+
 // exportFromMenu chooses an entry of File > Save and Export Notebook As, and returns
 // the path of the downloaded file. No dialog may come between the two.
 func (l *Lab) exportFromMenu(label string) string {
 	l.t.Helper()
+	return l.hands().Download(func() { l.chooseExport(label) })
+}
+
+func (l *Lab) chooseExport(label string) {
+	l.t.Helper()
 	const entry = `[...document.querySelectorAll(".lm-MenuBar-itemLabel, .lm-Menu-itemLabel")].findLast(e => e.textContent === %q)`
-	return l.hands().Download(func() {
-		l.hands().Front()
-		for _, text := range []string{"File", "Save and Export Notebook As", label} {
-			l.click(text, fmt.Sprintf(entry, text))
-		}
-	})
+	l.hands().Front()
+	for _, text := range []string{"File", "Save and Export Notebook As", label} {
+		l.click(text, fmt.Sprintf(entry, text))
+	}
 }
 
 const markup = `</script><img src=x onerror=document.title=1> & <!-- '`

@@ -1,4 +1,4 @@
-"""What File > Save and Export makes of a notebook: a page, or a PDF of it."""
+"""What File > Save and Export makes of a notebook: a page, a PDF of it, or Markdown."""
 
 from __future__ import annotations
 
@@ -19,8 +19,8 @@ from typing import Any
 from urllib.parse import unquote, urlsplit
 
 from bs4 import BeautifulSoup, Tag
-from nbconvert.exporters import HTMLExporter
-from nbformat import NotebookNode
+from nbconvert.exporters import HTMLExporter, MarkdownExporter
+from nbformat import NotebookNode, from_dict
 from traitlets import default
 
 PROGRAMS = (
@@ -49,10 +49,13 @@ NO_SCRIPT = "<p class=faultline-missing>A script is left out, because an export 
 NO_MATHJAX = "Formulas are not typeset: start Faultline again with a network connection, and repeat the export."
 NO_DIAGRAM = "A Mermaid diagram is missing, because an export cannot draw it. This is its source:"
 
-NO_BROWSER = """\
-the computer that runs JupyterLab has no Chromium, Chrome, Edge or Brave to print a PDF with:
-install one, or export the notebook as HTML, open that file and print it"""
-NOT_PRINTED = "{} did not print the page:\nexport the notebook as HTML, open that file and print it"
+OUT_OF_DATE = "<p class=faultline-missing><b>Out of date.</b> The code has changed since this cell was run.</p>"
+
+PRINT_YOURSELF = "export the notebook as HTML, open that file and print it."
+NO_BROWSER = (
+    "The computer that runs JupyterLab has no Chromium, Chrome, Edge or Brave to print a PDF with. "
+    f"Install one, or {PRINT_YOURSELF}"
+)
 
 
 class PageExporter(HTMLExporter):
@@ -79,7 +82,7 @@ class PageExporter(HTMLExporter):
         if self.template_name == "faultline":  # other templates have no policy
             self.sanitize_html = self.config.HTMLExporter.get("sanitize_html", False)  # set by --sanitize-html
         self.embed_images = False  # nbconvert would embed any kind of file
-        nb = copy.deepcopy(nb)
+        nb = with_notes(nb)
         language = nb.metadata.setdefault("language_info", {})
         language.setdefault("name", nb.metadata.get("kernelspec", {}).get("language") or "go")
         language["pygments_lexer"] = language.get("pygments_lexer") or language["name"]  # the default is Python
@@ -113,6 +116,27 @@ class PrintExporter(PageExporter):
             raise RuntimeError(NO_BROWSER)
         page, resources = super().from_notebook_node(nb, resources, **kw)
         return print_page(browser, page), resources
+
+
+class TextExporter(MarkdownExporter):
+    """Writes Markdown that says which outputs are out of date."""
+
+    def from_notebook_node(
+        self, nb: NotebookNode, resources: dict[str, Any] | None = None, **kw: Any
+    ) -> tuple[Any, dict[str, Any]]:
+        return super().from_notebook_node(with_notes(nb), resources, **kw)
+
+
+def with_notes(nb: NotebookNode) -> NotebookNode:
+    """Return a copy of the notebook with a note above the outputs that the lab has marked as out of date."""
+    nb = copy.deepcopy(nb)
+    for cell in nb.cells:
+        mark = cell.metadata.get("faultline_out_of_date")
+        # Another count means that the cell has since been run outside the lab.
+        if cell.get("outputs") and isinstance(mark, dict) and mark.get("count") == cell.execution_count:
+            output = {"output_type": "display_data", "data": {"text/html": OUT_OF_DATE}, "metadata": {}}
+            cell.outputs.insert(0, from_dict(output))  # type: ignore[no-untyped-call]
+    return nb
 
 
 def chart_scripts(nb: NotebookNode) -> list[str]:
@@ -224,4 +248,14 @@ def print_page(browser: str, page: str) -> bytes:
             subprocess.run(command, capture_output=True, timeout=PRINT_SECONDS, check=True)
             return result.read_bytes()
         except (subprocess.SubprocessError, OSError) as problem:
-            raise RuntimeError(NOT_PRINTED.format(browser)) from problem
+            raise RuntimeError(f"{browser} {failure(problem)}. Instead, {PRINT_YOURSELF}") from problem
+
+
+def failure(problem: Exception) -> str:
+    """Return what the browser did instead of printing."""
+    if isinstance(problem, subprocess.TimeoutExpired):
+        return f"did not finish printing within {PRINT_SECONDS} seconds"
+    if isinstance(problem, subprocess.CalledProcessError):
+        last = problem.stderr.decode(errors="replace").strip().rpartition("\n")[2][:300]
+        return f"ended with status {problem.returncode}" + (f" ({last})" if last else "")
+    return f"wrote no PDF ({problem})"

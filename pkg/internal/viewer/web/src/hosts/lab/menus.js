@@ -5,6 +5,7 @@ import { Dialog, showDialog } from "@jupyterlab/apputils";
 import { PageConfig } from "@jupyterlab/coreutils";
 import { DocumentWidget } from "@jupyterlab/docregistry";
 import { IFileBrowserFactory } from "@jupyterlab/filebrowser";
+import { exportPDF } from "./pdf.js";
 import { acceptTaps } from "./taps.js";
 
 /** @import { JupyterFrontEnd } from "@jupyterlab/application" */
@@ -79,7 +80,9 @@ export const menusPlugin = (hides) => ({
     commands.execute = (id, args) => {
       if (id === "docmanager:delete" && PageConfig.getOption("delete_to_trash") !== "true")
         return deletePermanently(app);
-      return downloads.has(id) ? saveFirst(app, id).then(() => execute(id, args)) : execute(id, args);
+      if (!downloads.has(id)) return execute(id, args);
+      const path = documentsOf(app).find((tab) => tab === app.shell.currentWidget)?.context.path;
+      return saveFirst(app, id).then(() => (args?.format === "pdf" && path ? exportPDF(path) : execute(id, args)));
     };
     // A user's shortcuts may have the earlier names. Show Keyboard Shortcuts fails on a name without a colon.
     const addKeyBinding = commands.addKeyBinding.bind(commands);
