@@ -97,7 +97,13 @@ func writeLite(ctx context.Context, h setup.Home, dir string, class Class, list 
 		return err
 	}
 	about := map[string]any{"notebooks": notebooks, "exercises": listed, "language": jupyter.LanguageInfo(), "version": bundle.Running(h.Root).String()}
-	return errors.Join(scripts.Write(filepath.Join(dir, folder)), addStartup(h, dir), writeJSON(filepath.Join(dir, "page", "course.json"), about))
+	return errors.Join(
+		scripts.Write(filepath.Join(dir, folder)),
+		addStartup(h, dir),
+		writeBesideLab(dir, list),
+		writeJSON(filepath.Join(dir, "page", "course.json"), about),
+		write(filepath.Join(dir, "page", "provided.json"), earlierProvided),
+	)
 }
 
 // writePages writes the lessons' pages, and replaces JupyterLite's root page, which only

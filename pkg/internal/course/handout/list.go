@@ -21,6 +21,8 @@ type List struct {
 	Lessons []string
 	// Pictures are the contents of the pictures that the notebooks show or link to, by path.
 	Pictures map[string][]byte
+	// Links has the path of the picture for each address as a notebook writes it.
+	Links map[string]string
 	// LeftOut has the reason for each file that students do not get, by path.
 	LeftOut map[string]string
 
@@ -31,7 +33,7 @@ type List struct {
 // Select returns the list for the course in a folder. Root is the clone, which is the same folder
 // unless the program is installed. A lesson that cannot be read is listed, so that publishing it fails.
 func Select(root, course string) (*List, error) {
-	l := &List{Pictures: map[string][]byte{}, LeftOut: map[string]string{}, files: os.DirFS(course)}
+	l := &List{Pictures: map[string][]byte{}, Links: map[string]string{}, LeftOut: map[string]string{}, files: os.DirFS(course)}
 	solutions, err := readSolutions(root)
 	if err != nil {
 		return nil, err

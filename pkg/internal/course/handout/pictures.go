@@ -88,6 +88,7 @@ func (l *List) addPictures(name string, n *notebook.Notebook) {
 		mapLinks(page.String(), func(_, address string) string {
 			if picture := target(path.Dir(name), address); pictureType(picture) != "" {
 				l.addPicture(picture, name)
+				l.Links[target("", address)] = picture
 			}
 			return address
 		})

@@ -12,15 +12,6 @@ const namesIn = ({ cell_type, source }) =>
 export const isAnswer = ({ metadata }) => Boolean(Object(metadata?.nbgrader).solution);
 
 /**
- * Returns those of the student's cells that declare something of the latest version's answer cells.
- * @type {<T extends Cell>(mine: T[], latest: Cell[]) => T[]}
- */
-export const answersAmong = (mine, latest) => {
-  const asked = new Set(latest.filter(isAnswer).flatMap(namesIn));
-  return mine.filter((cell) => namesIn(cell).some((name) => asked.has(name)));
-};
-
-/**
  * Returns the merged cells without the new answer cells whose stubs would replace functions of the student's.
  * @type {<T extends Cell>(merged: T[], mine: Cell[]) => T[]}
  */

@@ -15,6 +15,34 @@ const keywords = ["func", "type", "var", "const", "import"];
 /** @type {(text: string) => number} */
 const nesting = (text) => Number(/^[([{]$/.test(text)) - Number(/^[)\]}]$/.test(text));
 
+/** @type {(text: string) => boolean} */
+const isOperator = (text) => /^[-+*/&|=,.<>]$/.test(text);
+
+/** @type {(text: string) => boolean} */
+const beginsMain = (text) => /^\s*(\/\/gonb:)?%(%|main)/.test(text);
+
+/**
+ * Splits a cell into the texts of its declarations, or the body of a struct into those of its fields.
+ * Each text has the comments and blank lines above it. The statements below %% are one text.
+ * @param {string} source
+ */
+export const textsOf = (source) => {
+  const ends = [0];
+  let depth = 0,
+    last = "";
+  for (const { 0: text, index } of source.matchAll(token)) {
+    if (beginsMain(text)) break;
+    depth = Math.max(depth + nesting(text), 0);
+    if (text === "\n" && /^\n(func|type) /.test(source.slice(index, index + 6))) depth = 0; // a bracket was left open
+    if (text !== "\n" && text !== ";") last = /^\/[/*]/.test(text) ? last : text;
+    else if (depth === 0 && last && !isOperator(last)) {
+      ends.push(index + 1);
+      last = "";
+    }
+  }
+  return ends.map((start, i) => source.slice(start, ends[i + 1])).filter((text) => text.trim());
+};
+
 /**
  * Splits tokens at the ends of lines that are outside all brackets and do not end in an operator.
  * @param {string[]} tokens
@@ -27,7 +55,7 @@ const statements = (tokens) => {
     const last = found[found.length - 1];
     depth = Math.max(depth + nesting(text), 0);
     if (depth > 0 || (text !== "\n" && text !== ";")) last.push(text);
-    else if (last.length > 0 && !/^[-+*/&|=,.<>]$/.test(last[last.length - 1])) found.push([]);
+    else if (last.length > 0 && !isOperator(last[last.length - 1])) found.push([]);
   }
   return found.filter(({ length }) => length > 0);
 };
@@ -66,7 +94,7 @@ export const declarations = (source) => {
   const tokens = (source.match(token) ?? [])
     .filter((text) => !/^\/[/*](?!go)/.test(text))
     .map((text) => text.trim() || "\n");
-  const at = tokens.findIndex((text) => /^(\/\/gonb:)?%(%|main)/.test(text));
+  const at = tokens.findIndex(beginsMain);
   return [
     ...statements(at < 0 ? tokens : tokens.slice(0, at)).flatMap(declarationsOf),
     ...(at < 0 ? [] : [{ kind: "main", names: [], tokens: tokens.slice(at) }]),

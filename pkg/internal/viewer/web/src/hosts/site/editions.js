@@ -2,32 +2,18 @@
 // corrections. This file detects that (see pkg/internal/site/edition.go) and fetches the corrected one.
 
 import { NotebookPanel } from "@jupyterlab/notebook";
-import { withBets } from "../lab/bets.js";
-import { withCopies } from "../../components/exercise/carried.js";
-import { answersAmong, isAnswer, withoutRepeatedStubs } from "../../components/exercise/stubs.js";
+import { isAnswer } from "../../components/exercise/stubs.js";
 import { withFields } from "../../components/quiz/verdict.js";
 import { contextIn, inMemory } from "../lab/conflicts.js";
 import { baseName, sourceOf } from "../lab/documents.js";
-import { isPublished, published } from "./course.js";
+import { getJSON, isPublished, published } from "./course.js";
+import { merge } from "./merge.js";
 import { attempt, dismiss, notify } from "./notices.js";
 
-/** @import { Cell } from "../../components/exercise/stubs.js" */
+/** @import { Code } from "../../components/exercise/provided.js" */
+/** @import { Document } from "../lab/documents.js" */
 /** @typedef {import("./store.js").Store} Store */
 /** @typedef {import("./store.js").Context} Context */
-
-/**
- * An answer in a quiz is carried over only if its question has not changed.
- * @type {(mine: Content, latest: Content) => boolean}
- */
-const isSameQuestion = (mine, latest) =>
-  Boolean(latest.metadata?.faultline_quiz) &&
-  latest.metadata.faultline_quiz.version === mine.metadata?.faultline_quiz?.version;
-
-/**
- * JupyterLab gives new cells a UUID, whereas the course's cells have names.
- * @param {Content} cell
- */
-const isAdded = (cell) => /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/.test(cell.id);
 
 /** @type {(mine: Content, latest: Content) => boolean} */
 const isOutdated = (mine, latest) => {
@@ -38,28 +24,28 @@ const isOutdated = (mine, latest) => {
 };
 
 /**
- * Returns the latest notebook with the student's answers, bets, guesses, carried code and added cells in it.
- * @type {(mine: Content, latest: Content) => Content}
+ * Returns the provided code from which a copy of an exercise began. A copy that does not record it
+ * gets that of all releases that recorded none.
+ * @type {(mine: Document, latest: Content) => Promise<Code[] | undefined>}
  */
-const merge = (mine, latest) => {
-  /** @type {Content[]} */
-  const cells = withBets(mine.cells, withCopies(mine.cells, latest.cells));
-  const answers = new Set(answersAmong(mine.cells, latest.cells));
-  let next = 0; // where an added cell goes: after the cell that preceded it
-  for (const cell of mine.cells) {
-    let at = cells.findIndex(({ id }) => id === cell.id);
-    if (at < 0 && !isAdded(cell)) at = cells.findIndex((other, i) => i >= next && sourceOf(other) === sourceOf(cell)); // tools change IDs
-    if (at >= 0) {
-      if (answers.has(cell) || isAnswer(cells[at]) || isSameQuestion(cell, cells[at]))
-        cells[at] = { ...cells[at], source: cell.source };
-      const guess = cell.metadata?.faultline_guess;
-      if (guess) cells[at] = { ...cells[at], metadata: { ...cells[at].metadata, faultline_guess: guess } };
-      next = at + 1;
-    } else if (isAdded(cell) || answers.has(cell) || isAnswer(cell)) {
-      cells.splice(next++, 0, { ...cell, metadata: {} });
-    }
-  }
-  return { ...latest, cells: withoutRepeatedStubs(/** @type {Cell[]} */ (cells), mine.cells) };
+const originalOf = async ({ path, content: mine }, latest) => {
+  if (!latest.metadata.faultline_provided) return undefined;
+  if (Array.isArray(mine.metadata.faultline_provided)) return mine.metadata.faultline_provided;
+  return (await getJSON("page/provided.json"))[baseName(path)] ?? [];
+};
+
+/** @type {(latest: Content, conflicts: string[]) => string} */
+const reportOf = ({ metadata }, conflicts) => {
+  if (metadata.faultline?.quiz)
+    return "is up to date, and still has your answers to the questions that have not changed.";
+  if (!metadata.faultline_provided)
+    return "is up to date, and still has the cells that you added, your bets, and your guesses below the texts that remain.";
+  const kept = "still has your answers, and the fields, functions and cells that you added";
+  if (conflicts.length === 0) return `is up to date, and ${kept}.`;
+  return (
+    `${kept}. It is up to date except for ${conflicts.join(", ")}, where you changed code that the course has corrected. ` +
+    "Your version stays, and the course's is in a comment above it."
+  );
 };
 
 /** @type {(store: Store, context: Context) => Promise<void>} */
@@ -70,16 +56,12 @@ const fetchLatest = async (store, context) => {
   await store.saveOpen();
   const mine = store.contextOf(context.path) ? inMemory(context) : await store.stored(context.path);
   if (!mine) return;
+  const original = await originalOf(mine, latest),
+    { content, conflicts } = merge(withFields(mine.content, latest), latest, original);
   const backup = await store.backUp(mine);
-  await store.put({
-    ...mine,
-    content: merge(withFields(mine.content, latest), latest),
-    last_modified: new Date().toISOString(),
-  });
-  const kept = latest.metadata.faultline?.quiz
-    ? "your answers to the questions that have not changed"
-    : "your answers, the cells that you added, your bets, and your guesses below the texts that remain";
-  store.tellOfBackup(`${baseName(mine.path)} is up to date, and still has ${kept}. Your previous copy`, backup);
+  await store.put({ ...mine, content, last_modified: new Date().toISOString() });
+  const report = `${baseName(mine.path)} ${reportOf(latest, conflicts)}`;
+  store.tellOfBackup(`${report} Your previous copy, with any other edits,`, backup);
 };
 
 /**
