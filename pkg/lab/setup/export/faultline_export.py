@@ -135,7 +135,7 @@ def with_notes(nb: NotebookNode) -> NotebookNode:
         # Another count means that the cell has since been run outside the lab.
         if cell.get("outputs") and isinstance(mark, dict) and mark.get("count") == cell.execution_count:
             output = {"output_type": "display_data", "data": {"text/html": OUT_OF_DATE}, "metadata": {}}
-            cell.outputs.insert(0, from_dict(output))  # type: ignore[no-untyped-call]
+            cell.outputs.insert(0, from_dict(output))
     return nb
 
 
