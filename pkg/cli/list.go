@@ -5,7 +5,6 @@ package cli
 import (
 	"fmt"
 	"io"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -17,7 +16,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/experiment"
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
-	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/internal/system/convert"
 	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
@@ -35,11 +33,6 @@ type inventory struct {
 	addable string // the first exercise that is missing and that reset can add
 }
 
-type listedNotebook struct {
-	Path  string `json:"path"`
-	Title string `json:"title"`
-}
-
 type listedExercise struct {
 	Name   string        `json:"name"`
 	Title  string        `json:"title"`
@@ -49,6 +42,8 @@ type listedExercise struct {
 	Best   int           `json:"best"`
 	Hints  int           `json:"hints"` // how many were given
 	Checks []listedCheck `json:"checks"`
+	// Present are the points of the notebook's text as it is now. They are absent if it has not been graded.
+	Present *int `json:"present,omitempty"`
 }
 
 type listedCheck struct {
@@ -91,11 +86,7 @@ func newList() *cobra.Command {
 
 func takeInventory(h setup.Home) (inventory, error) {
 	found := inventory{Notebooks: []listedNotebook{}}
-	for _, name := range layout.LessonsIn(os.DirFS(h.Course())) {
-		if n := found.read(h, name); n != nil {
-			found.Notebooks = append(found.Notebooks, listedNotebook{name, n.Title()})
-		}
-	}
+	found.listLessons(h)
 	works := found.readableWork(h)
 	reached, err := readProgress(h)
 	if err != nil {
@@ -115,6 +106,7 @@ func takeInventory(h setup.Home) (inventory, error) {
 		listed := listedExercise{Name: e.Name, Title: e.Title, Lesson: e.Lesson, Points: e.Max(), Best: reached[e.Name].Best, Hints: reached[e.Name].hintsTaken()}
 		if path, ok := works[e.Name]; ok {
 			listed.Path, _ = filepath.Rel(h.Course(), path) // it lies in the course
+			listed.Present = reached[e.Name].pointsOf(path, e.Max())
 		} else if found.addable == "" && !found.isUnreadable(e.Name) {
 			if _, err := release.Original(h.Root, e); err == nil {
 				found.addable, _, _ = strings.Cut(e.Name, "-")
@@ -145,6 +137,9 @@ func (i inventory) print(to io.Writer) error {
 	w := tabwriter.NewWriter(to, 0, 4, 3, ' ', 0)
 	fmt.Fprintln(w, "Notebooks")
 	for _, n := range i.Notebooks {
+		if n.CopyOf != "" {
+			n.Title = "a copy of " + n.CopyOf
+		}
 		fmt.Fprintf(w, "  %s\t%s\n", n.Path, n.Title)
 	}
 	fmt.Fprintln(w, "\nExercises")
@@ -157,7 +152,11 @@ func (i inventory) print(to io.Writer) error {
 			}
 			continue
 		}
-		fmt.Fprintf(w, "  %s\t%s: %d of %d points in %d checks\t%s\n", e.Path, e.Title, e.Best, e.Points, len(e.Checks), i.sign(e))
+		remark := ""
+		if e.Best > 0 && (e.Present == nil || *e.Present < e.Best) {
+			remark = " (the best result; the present text may earn less)"
+		}
+		fmt.Fprintf(w, "  %s\t%s: %d of %d points in %d checks%s\t%s\n", e.Path, e.Title, e.Best, e.Points, len(e.Checks), remark, i.sign(e))
 	}
 	if len(others) > 0 {
 		fmt.Fprintf(w, "  Not in this folder: %s", strings.Join(others, ", "))

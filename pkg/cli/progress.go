@@ -14,6 +14,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"time"
 
@@ -48,6 +49,37 @@ type standing struct {
 	Graded string `json:"graded,omitempty"` // the notebook's hashOfCells in that grading
 
 	Solved string `json:"solved,omitempty"` // the notebook's hashOfCells, if the latest grading gave full marks
+
+	Earned map[string]float64 `json:"earned,omitempty"` // the share of the points that each graded text has earned, by its hashOfText
+}
+
+// hashOfText is like hashOfCells, but ignores the empty cells that running the last cell adds.
+func hashOfText(path string) string {
+	n, err := notebook.Read(path)
+	if err != nil {
+		return ""
+	}
+	hash := sha256.New()
+	for _, cell := range n.Cells {
+		if cell.Source != "" {
+			fmt.Fprintf(hash, "%s %q\n", cell.Type, cell.Source)
+		}
+	}
+	return fmt.Sprintf("%.8x", hash.Sum(nil))
+}
+
+// pointsOf returns how many of an exercise's points the text of a notebook has earned, or nil if it has not been graded.
+func (s standing) pointsOf(path string, points int) *int {
+	if s.Best == 0 {
+		return nil
+	}
+	if share, ok := s.Earned[hashOfText(path)]; ok {
+		return new(int(share*float64(points) + 1e-9)) // rounded down, like Best
+	}
+	if s.Solved != "" && s.Solved == hashOfCells(path) { // earlier releases recorded only this
+		return &points
+	}
+	return nil
 }
 
 // hashOfCells identifies a notebook's text, whatever its outputs. It returns "" if the notebook cannot be read.
@@ -142,7 +174,7 @@ func keepScores(h setup.Home, reports []verdict.Verdict) error {
 	}
 	changed, own := false, workPaths(h)
 	for _, r := range reports {
-		isFull := r.Full()
+		isFull, share := r.Full(), float64(r.Score)/float64(max(r.MaxScore, 1))
 		if e, err := exercise.Find(course.Exercises, r.Exercise); err == nil && r.MaxScore > 0 {
 			r.Score = r.Score * p.worth(e).Max() / r.MaxScore // a course file may count with other points
 		}
@@ -154,12 +186,16 @@ func keepScores(h setup.Home, reports []verdict.Verdict) error {
 		if r.Error == "" {
 			s.Failed = firstFailed(r)
 			s.Graded = hashOfCells(r.Submission)
+			earned := map[string]float64{}
+			maps.Copy(earned, s.Earned)
+			earned[hashOfText(r.Submission)] = share
+			s.Earned = earned
 		}
 		s.Solved = ""
 		if isFull {
 			s.Solved = hashOfCells(r.Submission)
 		}
-		if old := p[r.Exercise]; s.Best == old.Best && s.Failed == old.Failed && s.Graded == old.Graded && s.Solved == old.Solved {
+		if reflect.DeepEqual(s, p[r.Exercise]) {
 			continue
 		}
 		changed = true

@@ -115,7 +115,7 @@ func TestScoresAreKept(t *testing.T) {
 		score int
 		want  int
 	}{{"elsewhere.ipynb", 90, 0}, {notebookOf(h, name), 60, 60}, {notebookOf(h, name), 40, 60}, {filepath.Join("exercises", name+".ipynb"), 100, 100}} {
-		if err := keepScores(h, []verdict.Verdict{{Submission: x.path, Exercise: name, Score: x.score}}); err != nil {
+		if err := keepScores(h, []verdict.Verdict{{Submission: x.path, Exercise: name, Score: x.score, MaxScore: 100}}); err != nil {
 			t.Fatal(err)
 		}
 		p, err := readProgress(h)

@@ -90,10 +90,10 @@ func reset(h setup.Home, arg string) (restored, error) {
 	for _, name := range names {
 		path := filepath.Join(h.Course(), name)
 		if fresh := originalLesson(h, name); fresh != nil {
-			return restore(h, name, path, fresh)
+			return restore(h, name, path, withBetsOf(path, fresh))
 		}
 		if _, err := os.Stat(path); err == nil {
-			return restored{}, noOriginal(name)
+			return restored{}, noOriginal(h, name)
 		}
 	}
 	if missing == nil {

@@ -113,23 +113,33 @@ func inCourse(h setup.Home, file string) string {
 // originalLesson returns the lesson at a path within the course as its reader first got it.
 // It returns nil if the course has no such lesson, or no readable copy of it.
 func originalLesson(h setup.Home, name string) []byte {
-	if data, err := os.ReadFile(filepath.Join(h.Root, layout.Blank, name)); err == nil && isNotebook(data) {
-		return data
-	}
-	for _, commit := range originalCommits(h.Root) {
-		data, err := git.Output(h.Root, "cat-file", "blob", commit+":./"+name)
-		if err == nil && isNotebook(data) {
-			return data
+	data, _ := readOriginal(h, originalCommits(h.Root), name)
+	return data
+}
+
+// readOriginal is originalLesson for commits that have been chosen already. It also returns the parsed notebook.
+func readOriginal(h setup.Home, commits []string, name string) ([]byte, *notebook.Notebook) {
+	data, _ := os.ReadFile(filepath.Join(h.Root, layout.Blank, name)) // a missing file is no notebook
+	for {
+		if n, err := notebook.Parse(data); err == nil {
+			return data, n
 		}
+		if len(commits) == 0 {
+			return nil, nil
+		}
+		data, _ = git.Output(h.Root, "cat-file", "blob", commits[0]+":./"+name) // likewise
+		commits = commits[1:]
 	}
-	return nil
 }
 
 // originalCommits returns the commits in which to look for a clone's lesson, the best first.
 // During a merge, the packages are already those of the other side. Otherwise, a reader's own
 // commits are passed over, unless they have changed the packages that the lessons use.
 func originalCommits(root string) []string {
-	commits := []string{"MERGE_HEAD"}
+	var commits []string
+	if _, err := git.Output(root, "cat-file", "-e", "MERGE_HEAD"); err == nil {
+		commits = append(commits, "MERGE_HEAD")
+	}
 	if out, err := git.Output(root, "merge-base", "HEAD", "@{upstream}"); err == nil {
 		base := strings.TrimSpace(string(out))
 		if _, err := git.Output(root, "diff", "--quiet", base, "HEAD", "--", "pkg"); err == nil {
@@ -139,12 +149,39 @@ func originalCommits(root string) []string {
 	return append(commits, "HEAD")
 }
 
-func isNotebook(data []byte) bool {
-	_, err := notebook.Parse(data)
-	return err == nil
+// withBetsOf returns a fresh lesson with the bets that the file at path has in the same cells.
+// A damaged file has none.
+func withBetsOf(path string, fresh []byte) []byte {
+	mine, err := notebook.Read(path)
+	n, freshErr := notebook.Parse(fresh)
+	if err != nil || freshErr != nil {
+		return fresh
+	}
+	hasBets := false
+	for _, from := range mine.Cells {
+		i := slices.IndexFunc(n.Cells, func(to *notebook.Cell) bool { return to.ID == from.ID })
+		if bets := from.Metadata[betsKey]; bets != nil && i >= 0 {
+			if n.Cells[i].Metadata == nil {
+				n.Cells[i].Metadata = map[string]any{}
+			}
+			n.Cells[i].Metadata[betsKey] = bets
+			hasBets = true
+		}
+	}
+	if merged, err := n.Bytes(); err == nil && hasBets {
+		return merged
+	}
+	return fresh
 }
 
 // noOriginal is the error for a notebook among the lessons that cannot be restored.
-func noOriginal(name string) error {
+func noOriginal(h setup.Home, name string) error {
+	var found inventory
+	found.listLessons(h)
+	for _, n := range found.Notebooks {
+		if n.Path == name && n.CopyOf != "" {
+			return fmt.Errorf("%s cannot be restored, because it is your own copy of %s: for a fresh one, copy that lesson again", name, n.CopyOf)
+		}
+	}
 	return fmt.Errorf("%s cannot be restored, because this folder has no original of it: if you have renamed a lesson, give it its old name again; otherwise, copy the lesson from a new download", name)
 }
