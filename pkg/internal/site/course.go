@@ -49,8 +49,9 @@ type listedExercise struct {
 
 // listedNotebook is what the home page knows of a lesson.
 type listedNotebook struct {
-	Path  string `json:"path"`
-	Title string `json:"title"`
+	Path  string        `json:"path"`
+	Title string        `json:"title"`
+	Bets  []release.Bet `json:"bets"`
 }
 
 // listNotebooks returns the lessons that writeCourse has written into dir, in the order of their names.
@@ -61,7 +62,7 @@ func listNotebooks(dir string) ([]listedNotebook, error) {
 		if err != nil {
 			return nil, err
 		}
-		listed = append(listed, listedNotebook{path, n.Title()})
+		listed = append(listed, listedNotebook{path, n.Title(), release.Bets(n)})
 	}
 	return listed, nil
 }

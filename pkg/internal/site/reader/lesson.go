@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/course/handout"
+	"github.com/faultline-go/faultline/pkg/internal/course/release"
 	"github.com/faultline-go/faultline/pkg/internal/site/prebuilt"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
@@ -208,6 +209,7 @@ func (w *writer) writeLessons() error {
 		data := map[string]any{
 			"Title": l.Title, "Description": l.Description, "Body": template.HTML(l.body(text, questions)), "Contents": contents(text.headings, l.path == glossaryPath),
 			"Lab": "../" + labAddress(l.path), "Programs": l.programAddresses(), "IsTour": l.path == tourPath, "IsGlossary": l.path == glossaryPath,
+			"Bets": release.Bets(l.notebook),
 		}
 		if i > 0 && w.lessons[i-1].isFurther() == l.isFurther() {
 			data["Previous"] = w.lessons[i-1]
@@ -218,7 +220,7 @@ func (w *writer) writeLessons() error {
 		if warmUp := w.link(warmUpPath); l.path == startPath && warmUp != "" { // it has no page, but comes before 01
 			data["Next"] = &lesson{Title: "The warm-up, in the lab", Page: warmUp}
 		}
-		if k := slices.IndexFunc(steps, func(s step) bool { return s.Path == l.path }); k >= 0 && k+1 < len(steps) {
+		if k := slices.IndexFunc(steps, func(s listed) bool { return s.Path == l.path }); k >= 0 && k+1 < len(steps) {
 			onPath := &lesson{Title: steps[k+1].Title, Page: w.link(steps[k+1].Path)}
 			if next, _ := data["Next"].(*lesson); next == nil || next.Page != onPath.Page {
 				data["NextOnShortPath"] = onPath

@@ -3,11 +3,13 @@ package reader
 import (
 	"encoding/json"
 	"os"
+	"path"
 	"path/filepath"
 	"slices"
+	"strings"
 
+	"github.com/faultline-go/faultline/pkg/internal/course/release"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/frontend"
-	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 )
 
 // coursePath is a path through the course.
@@ -25,39 +27,39 @@ func (w *writer) readPaths() error {
 	return json.Unmarshal(data, &w.paths)
 }
 
-// step is a lesson or an exercise of the short path.
-type step struct {
-	Path    string `json:"path"`
-	Title   string `json:"title"`
-	Address string `json:"address"`
-	Bet     string `json:"bet"` // the question that finishes a lesson
+// listed is a lesson or an exercise, as the script of the root page needs it (see Inventory in host.d.ts).
+type listed struct {
+	Path  string        `json:"path"`
+	Title string        `json:"title"`
+	Name  string        `json:"name,omitempty"` // of an exercise
+	Bets  []release.Bet `json:"bets,omitzero"`  // of a lesson
+}
+
+// listing returns the course for the script that shows the reader's progress on the root page.
+func (w *writer) listing(links []exerciseLink) map[string]any {
+	lessons, exercises, addresses := []listed{}, []listed{}, map[string]string{}
+	for _, l := range w.lessons {
+		lessons = append(lessons, listed{Path: l.path, Title: l.Title, Bets: release.Bets(l.notebook)})
+		addresses[l.path] = w.address(l.path)
+	}
+	for _, e := range links {
+		name := pageName(path.Base(e.path))
+		number, _, _ := strings.Cut(name, "-")
+		title := strings.TrimLeft(strings.TrimPrefix(e.Title, number), " ·")
+		exercises = append(exercises, listed{Path: e.path, Title: title, Name: name})
+		addresses[e.path] = e.Address
+	}
+	return map[string]any{"notebooks": lessons, "exercises": exercises, "addresses": addresses}
 }
 
 // shortPath returns the steps of the short path that this site has.
-func (w *writer) shortPath(exercises []exerciseLink) []step {
-	steps := []step{}
+func (w *writer) shortPath(exercises []exerciseLink) (steps []listed) {
 	for _, path := range w.paths.Short.Steps {
 		if l := w.lesson(path); l != nil {
-			steps = append(steps, step{path, l.Title, w.address(path), l.lastBet()})
-		} else if i := slices.IndexFunc(exercises, func(e exerciseLink) bool { return e.Address == labAddress(path) }); i >= 0 {
-			steps = append(steps, step{path, "Exercise " + exercises[i].Title, exercises[i].Address, ""})
+			steps = append(steps, listed{Path: path, Title: l.Title})
+		} else if i := slices.IndexFunc(exercises, func(e exerciseLink) bool { return e.path == path }); i >= 0 {
+			steps = append(steps, listed{Path: path, Title: "Exercise " + exercises[i].Title})
 		}
 	}
 	return steps
-}
-
-// lastBet returns the question of the last multiple-choice bet, or "", as in components/home/lessons.js.
-func (l *lesson) lastBet() (question string) {
-	for _, cell := range l.notebook.Cells {
-		for _, output := range cell.Outputs {
-			var bet struct {
-				Question string
-				Answers  []string
-			}
-			if json.Unmarshal([]byte(output.String(live.SceneMIME)), &bet) == nil && len(bet.Answers) > 0 {
-				question = bet.Question
-			}
-		}
-	}
-	return question
 }

@@ -20,6 +20,7 @@ import (
 // exerciseLink is an exercise on the root page.
 type exerciseLink struct {
 	Title, Address string
+	path           string // of its notebook
 	lesson         string // as in Site.LessonOf
 }
 
@@ -41,8 +42,8 @@ func (w *writer) writeRoot() error {
 		"Description": "Faultline is a laboratory and a course on distributed systems, from lost messages to Raft, PBFT and Bitcoin.",
 		"Parts":       w.parts(exercises), "Exercises": exercises, "Start": w.address(startPath), "Quiz": w.address(quizPath),
 	}
-	data["Paths"], data["Steps"] = w.paths, w.shortPath(exercises)
-	data["Sequel"] = cellAnchor(rootScene + "-end")
+	data["Paths"], data["Listing"] = w.paths, w.listing(exercises)
+	data["TourLesson"] = w.lesson(tourPath)
 	if w.Public {
 		data["Syllabus"], data["Commands"] = w.address("docs/learn/course.md"), w.address("docs/reference/commands.md")
 		data["Testing"], data["Install"] = w.address("docs/library/testing.md"), w.address("docs/learn/install.md")
@@ -104,7 +105,7 @@ func (w *writer) exercises() (links []exerciseLink, err error) {
 			return nil, fmt.Errorf("%s: %w", name, err)
 		}
 		if name != quizPath {
-			links = append(links, exerciseLink{titleOf(n, path.Base(name)), labAddress(name), w.LessonOf[pageName(path.Base(name))]})
+			links = append(links, exerciseLink{titleOf(n, path.Base(name)), labAddress(name), name, w.LessonOf[pageName(path.Base(name))]})
 		}
 	}
 	return links, nil

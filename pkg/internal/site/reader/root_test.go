@@ -61,8 +61,8 @@ func TestThePagesOfferTheShortPath(t *testing.T) {
 	})
 	root := readFile(t, dir, "index.html")
 	wantAll(t, root, ">An evening<", ">The short path<", ">The full course<", " hours.</b>")
-	if marked := strings.Count(root, "<small>short path"); marked != 3 {
-		t.Errorf("%d lessons are marked, want 05, 06 and 10", marked)
+	if marked := strings.Count(root, "<small>short path"); marked != 4 {
+		t.Errorf("%d lessons are marked, want the tour, 05, 06 and 10", marked)
 	}
 	wantAll(t, readFile(t, dir, folder, "06-cap.html"),
 		`rel="next" href="07-two-generals.html"`, `href="10-raft.html"><small>Next on the short path`)

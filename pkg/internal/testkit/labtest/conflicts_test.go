@@ -47,7 +47,7 @@ func TestTwoLabsOnOneClone(t *testing.T) {
 	if err := os.WriteFile(backups, nil, 0o644); err != nil {
 		t.Fatal(err)
 	}
-	for _, choice := range []string{"Overwrite", "Revert"} {
+	for _, choice := range []string{"Overwrite", "Reload from Disk"} {
 		one.Press("Verdict")
 		first.answer(choice)
 		first.until(time.Minute, "read the error", `document.querySelector(".jp-Dialog")?.innerText.includes("no backup can be saved")`)
@@ -71,10 +71,10 @@ func TestTwoLabsOnOneClone(t *testing.T) {
 	one.write("// fifth edit")
 	first.expectOnDisk("fifth edit", "fourth edit")
 
-	t.Log("Revert keeps the page, also in the dialog of an autosave.")
+	t.Log("Reloading keeps the page, also in the dialog of an autosave.")
 	two.Type(two.firstAnswer(), "// sixth edit")
 	evaluate[bool](two, `(panel.context.save(), true)`)
-	second.answer("Revert")
+	second.answer("Reload from Disk")
 	two.shows("fifth edit")
 	first.expectOnDisk("fifth edit", "fourth edit", "sixth edit")
 	second.click("Open the backup", `[...document.querySelectorAll(".jp-toast-button")].find(b => b.textContent === "Open the backup")`)

@@ -174,7 +174,7 @@ func TestButtonsOfAnExercise(t *testing.T) {
 	if kept, _ := filepath.Glob(filepath.Join(lab.Dir, "backups/*.ipynb")); len(kept) != 1 {
 		t.Errorf("the backups are %q", kept)
 	}
-	lab.click("the way back", `document.querySelector(".faultline-panel .faultline-link")`)
+	lab.choose("Restore my work")
 	page.Says(20*time.Second, "has been restored")
 	if back, err := os.ReadFile(filepath.Join(lab.Dir, copied)); err != nil || !strings.Contains(string(back), "env.Disk().Sync()") {
 		t.Errorf("the student's answer is not back (%v)", err)

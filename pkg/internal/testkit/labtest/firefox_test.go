@@ -66,3 +66,7 @@ func (f *firefox) fileMenu(command string) {
 	f.click(`[...document.querySelectorAll(".lm-MenuBar-itemLabel")].find(e => e.textContent === "File")`)
 	f.click(fmt.Sprintf(`document.querySelector('.lm-Menu-item[data-command=%q] .lm-Menu-itemLabel')`, command))
 }
+
+func TestFirefoxKeepsOneRecord(t *testing.T) {
+	startFirefox(t, publishWithoutGo(t).URL+coursePath+twoBetsPage).keepsOneRecord()
+}

@@ -15,6 +15,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
+	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
 // homeSays waits until the home page is in front and contains a text.
@@ -110,26 +111,27 @@ func TestHomeOffersThreePaths(t *testing.T) {
 	within(lab, time.Minute, "open the lab", chromedp.Navigate(lab.address))
 	lab.homeSays("0 of 1 exercises finished")
 	(&Page{lab: lab}).Screenshot("home-paths")
-	const page = `/An evening.* hours.*The short path.* hours.*The full course.* hours.*Paxos\s+10 · Raft\s*short path/s`
+	const page = `/An evening.* hours.*The short path.* hours.*The full course.* hours.*Paxos\s*0 of 4 bets\s+10 · Raft\s*short path\s*0 of 6 bets/s`
 	lab.until(10*time.Second, "see the paths", page+`.test(document.querySelector(".faultline-home-page").innerText)`)
 	lab.choose("Start the short path")
 	lab.showing(tourPath)
 }
 
-// placeLastBet skips the last bet of the lesson, which finishes it.
-func (p *Page) placeLastBet() {
+// skipBet presses "Just show me" at the bet with this number, counted from 0.
+func (p *Page) skipBet(number int) {
 	p.lab.t.Helper()
-	var id string
-	for _, cell := range committed(p.lab.t, p.path).Cells {
-		for _, output := range cell.Outputs {
-			if strings.Contains(output.String(live.SceneMIME), `"answers":`) {
-				id = cell.ID
-			}
-		}
-	}
-	skip := inCell(p.toScene(id), `[data-tone="quiet"]`)
-	p.lab.until(30*time.Second, "see the last bet", skip)
+	skip := p.betNumbered(number) + `?.querySelector('[data-tone="quiet"]')`
+	p.lab.until(30*time.Second, "see the bet", skip)
 	p.lab.click("Just show me", skip)
+}
+
+// betNumbered scrolls to a bet of the lesson, and returns an expression for it.
+func (p *Page) betNumbered(number int) string {
+	p.lab.t.Helper()
+	cells := slices.DeleteFunc(committed(p.lab.t, p.path).Cells, func(cell *notebook.Cell) bool {
+		return !slices.ContainsFunc(cell.Outputs, func(o *notebook.Output) bool { return live.IsBet(o.String(live.SceneMIME)) })
+	})
+	return inCell(p.toScene(cells[number].ID), ".faultline-bet")
 }
 
 // This class has few of the steps, and its student leaves one of them out at first.
@@ -152,13 +154,13 @@ func TestHomeFollowsTheShortPathToItsMedal(t *testing.T) {
 	page := lab.Open(last)
 	page.Solve(committed(t, "solutions/18a-questions.ipynb"), strings.Clone)
 	page.Press("Verdict")
-	page.Says(3*time.Minute, "You have done 2 of the 3 steps of the short path.")
+	page.Says(3*time.Minute, "You have done 2 of the 3 steps of the short path. Still to do: “"+committed(t, startHere).Title())
 	page.Save()
 	page.Command("application:close-all") // Home follows the last tab
 	lab.homeSays("✓ Why is a blockchain")
 	page.Screenshot("home-short-path")
 	lab.choose("Continue: ")
-	lab.showing(startHere).placeLastBet()
+	lab.showing(startHere).skipBet(0)
 	lab.turnTo(last).Press("Verdict")
 	page.Says(2*time.Minute, "You have completed the short path.")
 	page.Screenshot("home-short-path-medal")

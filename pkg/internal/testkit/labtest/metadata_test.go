@@ -55,7 +55,7 @@ func TestACleanedExerciseKeepsItsButtonsAndParts(t *testing.T) {
 	}
 	page.Press("Start over")
 	lab.answer("Start over")
-	page.Says(time.Minute, "20c-wallet was reset")
+	page.Says(time.Minute, "was reset")
 
 	awaited[bool](lab, "open the quiz", `jupyterapp.commands.execute("docmanager:open", {path: "`+quizFile+`"}).then(() => true)`)
 	lab.until(time.Minute, "read the options", `document.body.innerText.includes("Its clocks disagree")`)

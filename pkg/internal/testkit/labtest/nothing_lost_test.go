@@ -52,10 +52,10 @@ func TestTheCarriedLedgerIsNeverLost(t *testing.T) {
 		}
 		lab.putNotebook(ledgerFile, readFile(t, root+"/solutions/20a-ledger.ipynb"))
 		lab.until(time.Minute, "see the new ledger", script(fmt.Sprintf(`!panel.content.model.toString().includes(%q)`, mine)))
-		lab.until(time.Minute, "read of the backup", `document.body.innerText.includes("is kept as exercises/20a-ledger-backup-")`)
+		lab.until(time.Minute, "read of the backup", `document.body.innerText.includes("is kept as backups/20a-ledger-backup-")`)
 		backups := awaited[[]string](lab, "read the backups", `(async () => {
 			const {contents} = jupyterapp.serviceManager, read = async (path) => (await contents.get(path, {content: true})).content;
-			return Promise.all((await read("exercises")).filter(f => f.name.includes("-backup-")).map(f => read(f.path)));
+			return Promise.all((await read("backups")).filter(f => f.name.includes("-backup-")).map(f => read(f.path)));
 		})()`)
 		if len(backups) != 1 || !strings.Contains(backups[0], mine) {
 			t.Errorf("the backups are %q", backups)
@@ -95,7 +95,7 @@ func TestRestoringWorkKeepsTheSecondAttempt(t *testing.T) {
 	lab.answer("Start over")
 	page.Says(time.Minute, "was reset")
 	page.Type(page.firstAnswer(), "// Tuesday")
-	lab.click("the way back", `document.querySelector(".faultline-panel .faultline-link")`)
+	lab.choose("Restore my work")
 	page.Says(time.Minute, "has been restored")
 	lab.expectStored(clockExercise, "// Monday", "// Monday", "// Tuesday")
 }

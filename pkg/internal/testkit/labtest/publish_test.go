@@ -176,7 +176,7 @@ func (l *Lab) expectStored(path, text string, backedUp ...string) {
 	}
 	backups, found := 0, map[string]int{}
 	for name, content := range files {
-		if strings.HasPrefix(name, strings.TrimSuffix(path, ".ipynb")+"-backup-") {
+		if strings.HasPrefix(name, "backups/"+strings.TrimSuffix(filepath.Base(path), ".ipynb")+"-backup-") {
 			backups++
 			for _, text := range backedUp {
 				found[text] += strings.Count(content, text)

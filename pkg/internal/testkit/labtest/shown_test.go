@@ -40,7 +40,7 @@ func TestVerdictJudgesThePage(t *testing.T) {
 	}
 	answer("Cancel")
 	page.Says(30*time.Second, "the saved file differs from this page")
-	answer("Revert")
+	answer("Reload from Disk")
 	page.Says(2*time.Minute, "You finished 00c")
 	page.Says(time.Second, "1 of 1 exercises finished")
 	page.Says(time.Second, "notebooks/mine.ipynb was skipped")

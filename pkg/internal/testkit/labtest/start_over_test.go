@@ -4,7 +4,6 @@ package labtest
 
 import (
 	"fmt"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -17,11 +16,7 @@ const furtherLesson, lessonEdit = "notebooks/further/09-paxos-further.ipynb", "/
 
 func TestStartALessonOver(t *testing.T) {
 	lab := Start(t, "go.mod", furtherLesson)
-	git := exec.Command("sh", "-c", "git init -q && git add . && git -c user.name=Ann -c user.email=ann@example.org commit -qm course")
-	git.Dir = lab.Dir
-	if said, err := git.CombinedOutput(); err != nil {
-		t.Fatalf("%v: %s", err, said)
-	}
+	lab.commitAll()
 	lab.Open(furtherLesson).startLessonOver(t)
 	backups, _ := filepath.Glob(filepath.Join(lab.Dir, "backups/*.ipynb"))
 	if len(backups) != 1 || !strings.Contains(string(readFile(t, backups[0])), lessonEdit) {
@@ -66,13 +61,13 @@ func (p *Page) startLessonOver(t *testing.T) {
 	p.Type(cell, lessonEdit)
 	evaluate[bool](p, `(`+model+`.outputs.clear(), true)`) // as running it would
 
-	startOver("was reset; the previous version is saved as")
+	startOver("was reset. Your previous version is kept as backups/")
 	lab.until(time.Minute, "see the bet in its cell", hasBet)
 	expectEdit(furtherLesson, false)
 	p.Choose(cell)
 	p.Screenshot("lesson-start-over")
 
-	lab.click("the way back", `document.querySelector(".faultline-panel .faultline-link")`)
+	lab.choose("Restore my work")
 	p.Says(time.Minute, "has been restored")
 	expectEdit(furtherLesson, true)
 

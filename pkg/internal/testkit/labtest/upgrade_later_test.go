@@ -47,19 +47,16 @@ func (l *Lab) doLaterWork(oldSite string) (work laterWork) {
 
 // findLaterWork expects what doLaterWork and answerQuiz have stored.
 func (l *Lab) findLaterWork(work laterWork) {
+	l.readPage(lessonPage)
+	l.elementSays(betOnPage, "You bet “3”")
+	l.follow(clockExercise)
 	l.findBetsInNotebooks()
 	l.findHints(work.secondHint, work.isGeneral)
 	l.findLedger()
 	l.findAnswers()
 	l.findDesign(work.link, work.figures)
 	l.readPage(lessonPage)
-	l.findBetAndWin(betOnPage, "3")
-}
-
-// elementSays waits until an element is visible and shows a text.
-func (l *Lab) elementSays(element, text string) {
-	l.t.Helper()
-	l.until(2*time.Minute, fmt.Sprintf("read %.60s", text), fmt.Sprintf(`(e => e.checkVisibility() && e.innerText.includes(%q))(%s)`, text, element))
+	l.elementSays(betOnPage, "You called it!") // as it has just been placed in the lab
 }
 
 // clickIn clicks the button, option or fold of an element that has this label.

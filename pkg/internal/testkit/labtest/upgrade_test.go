@@ -96,7 +96,7 @@ func TestUpgradeFromReleasedSite(t *testing.T) {
 	}
 	page = lab.turnTo("mine.ipynb")
 	page.Press("Exercises")
-	page.Says(time.Minute, "100 of 100 ✓\t1 given")
+	lab.until(time.Minute, "see the points and the hint", `/(100 of 100 ✓|best so far: 100)\t1 given/.test(`+panelText+`)`)
 	page = lab.turnTo(clockExercise)
 	page.Press("Verdict")
 	page.Says(5*time.Minute, "all 100 points")

@@ -109,3 +109,5 @@ func postCommand(address string, parameters map[string]any) (any, error) {
 	}
 	return answer.Value, nil
 }
+
+func TestWebKitKeepsOneRecord(t *testing.T) { startWebKit(t, twoBetsPage).keepsOneRecord() }

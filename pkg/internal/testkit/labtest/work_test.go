@@ -92,10 +92,10 @@ func TestSiteWorkMovesBetweenBrowsers(t *testing.T) {
 	library.expectStored("Untitled Folder/größe.txt", "my notes ✓")
 	library.expectStored("dot.png", "AP+A")
 	page.Press("Exercises")
-	page.Says(time.Minute, "35 of 100\t1 given")
+	page.Says(time.Minute, "best so far: 35\t1 given")
 
 	library.drop(filepath.Base(tuesday), readFile(t, tuesday))
-	library.notice("was replaced by the newer version")
+	library.notice("was replaced by the version from the file")
 	page.shows("// Tuesday")
 	page.Type(page.firstAnswer(), "// Wednesday")
 	page.Press("Hint")
@@ -103,12 +103,12 @@ func TestSiteWorkMovesBetweenBrowsers(t *testing.T) {
 	for _, older := range []string{tuesday, monday} {
 		library.answer("Dismiss")
 		library.loadWork(older)
-		library.notice("is newer in this browser")
+		library.notice("was left as it is in this browser")
 	}
 	page.Screenshot("work-loaded")
 	library.expectStored(clockExercise, "// Wednesday", "// Monday", "// Tuesday")
 	page.Press("Exercises")
-	page.Says(time.Minute, "35 of 100\t2 given")
+	page.Says(time.Minute, "best so far: 35\t2 given")
 
 	whole := string(readFile(t, monday))
 	for name, bad := range map[string]struct{ content, want string }{
@@ -217,6 +217,8 @@ func TestSiteWorkInTwoTabs(t *testing.T) {
 	site := publishWithoutGo(t)
 	first := site.browser()
 	one := first.arrive(clockExercise)
+	// With autosave, one tab would follow the other before both have been edited.
+	awaited[bool](first, "turn autosave off", `jupyterapp.commands.execute("docmanager:toggle-autosave").then(() => true)`)
 	second := first.newTab()
 	two := second.arrive(clockExercise)
 	second.notice("is also open in another tab")
@@ -224,11 +226,10 @@ func TestSiteWorkInTwoTabs(t *testing.T) {
 		// JupyterLab sees no conflict between saves that are at most half a second apart.
 		second.until(time.Minute, "let the last save age",
 			script(`Date.now() - Date.parse(panel.context.contentsModel.last_modified) > 500`))
-		evaluate[bool](two, `(panel.context.model.dirty = true)`) // the student is typing
+		two.Type(two.firstAnswer(), here)
 		one.Type(one.firstAnswer(), there)
 		awaited[bool](first, "save in the background", `panel.context.save().then(() => true)`)
 		first.expectSaved()
-		two.Type(two.firstAnswer(), here)
 		evaluate[bool](two, `(panel.context.save(), true)`)
 		second.answer(answer)
 	}
@@ -240,7 +241,7 @@ func TestSiteWorkInTwoTabs(t *testing.T) {
 
 	first.hands().Return()
 	one.shows("second edit")
-	conflict("// third edit", "// fourth edit", "Revert")
+	conflict("// third edit", "// fourth edit", "Reload from Disk")
 	two.shows("third edit")
 	second.expectStored(clockExercise, "third edit", "first edit", "fourth edit")
 }

@@ -28,7 +28,7 @@ export type Reply = { outputs?: Output[]; answer?: string };
 export interface Cell {
   /** Returns an element for each view of the cell. It holds one child for each output. */
   areas(): HTMLElement[];
-  /** Keeps the reader's bets and goals, by the question of their scene. */
+  /** Keeps the reader's bets and goals, by the question of their scene. A host that others can write to merges them. */
   readonly progress: { get(question: string): unknown; set(question: string, value: unknown): void };
   /** Opens or closes the fold that begins the text below the cell, and explains its bet. */
   showExplanation?(isOpen: boolean): void;
@@ -86,10 +86,8 @@ export interface Course {
   hint(path: string, stuck: Stuck, signal?: AbortSignal): Promise<Hints>;
   /** Returns the hints that have been given for an exercise. */
   hintsGiven(name: string, signal?: AbortSignal): Promise<Hints>;
-  /** Restores the original notebook, and returns a sentence that names the backup. */
+  /** Restores the original notebook. Returns the path of the backup, or "" if nothing had been written. */
   reset(path: string): Promise<string>;
-  /** Reports whether a lesson is done. The notebook is given if it is open, because it may have unsaved bets. */
-  isLessonDone?(path: string, notebook?: Content): Promise<boolean>;
   /** Returns the address of a lesson's plain page, if there is one. */
   pageOf?(path: string): string | undefined;
 }
@@ -98,8 +96,18 @@ export interface Course {
 export type Inventory = { notebooks: Lesson[]; exercises: Exercise[]; next: string; unreadable?: Unreadable[] };
 /** A notebook that was skipped. The problem is part of a sentence, and the remedy is a whole one. */
 export type Unreadable = { path: string; problem: string; remedy: string };
-/** Only the lab knows whether a lesson of the short path is done. */
-export type Lesson = { path: string; title: string; isDone?: boolean };
+export type Lesson = {
+  path: string;
+  title: string;
+  /** The bets in the main text of the published lesson, each with the ID of the text that leads to it. */
+  bets?: { question: string; cell: string }[];
+  /** The student's bets, by question. */
+  record?: Record<string, unknown>;
+  /** The course has not published this notebook. */
+  isOwn?: boolean;
+  /** The path of the lesson that it is a copy of. */
+  copyOf?: string;
+};
 export type Exercise = {
   name: string;
   title: string;
@@ -109,6 +117,8 @@ export type Exercise = {
   path: string;
   points: number;
   best: number;
+  /** The points of the notebook's present text. They are absent if that text has had no verdict. */
+  present?: number;
   /** The number of hints given. */
   hints: number;
 };

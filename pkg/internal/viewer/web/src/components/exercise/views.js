@@ -1,7 +1,7 @@
 // The hints and the list of exercises, as the panel shows them.
 
 import { button, html } from "../../dom.js";
-import { isDone, labelOf, summary } from "../home/progress.js";
+import { labelOf, pointsText, summary } from "../home/progress.js";
 
 /** @import { Hints, Inventory } from "../../host.js" */
 
@@ -106,7 +106,7 @@ export const exercises = (inventory, open, hintsAgain) => {
           ? link(label, () => open(exercise.path))
           : `${label} (missing or unreadable: “faultline reset ${exercise.name}” in a terminal brings it back)`,
       );
-    row.insertCell().textContent = `${exercise.best} of ${exercise.points}${isDone(exercise) ? " ✓" : ""}`;
+    row.insertCell().textContent = pointsText(exercise);
     if (exercise.name === next) {
       row.className = "faultline-next";
       row.cells[0].append(" ← go on here");

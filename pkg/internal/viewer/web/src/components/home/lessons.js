@@ -1,21 +1,25 @@
-// When a lesson is done: the reader has placed or skipped its last multiple-choice bet.
+// When a lesson is done. The published lesson says which bets it has (see Bets in pkg/internal/course/release).
 
-import { parse, sceneType, textOf } from "../../outputs.js";
+import { plural } from "../../plural.js";
+import { isPlaced } from "../scene/record.js";
 
-/** @type {(cell: Content) => Content[]} Returns the scenes and bets among a cell's outputs. */
-export const scenesOf = (cell) =>
-  (cell.outputs ?? [])
-    .filter((/** @type {Content} */ { data }) => data?.[sceneType])
-    .map((/** @type {Content} */ { data }) => data[sceneType])
-    .map((/** @type {unknown} */ scene) => parse(Array.isArray(scene) ? textOf(scene) : scene));
+/** @import { Lesson } from "../../host.js" */
 
-/** @type {(notebook: Content) => string} Returns the question of the last bet, or "", as lastBet in publish/reader does. */
-export const lastBet = ({ cells }) =>
-  cells.flatMap(scenesOf).findLast((/** @type {Content} */ { answers }) => answers?.length > 0)?.question ?? "";
+export const tickRule =
+  "A lesson is ticked when you have placed all bets in its main text. “Just show me” counts, and a bet that you have taken back does not. An exercise is ticked when it has earned all its points.";
 
-/** @type {(notebook: Content | undefined) => boolean} Reports whether the reader's copy of a lesson is done. */
-export const hasLastBet = (notebook) => {
-  if (!notebook?.cells) return false;
-  const question = lastBet(notebook);
-  return notebook.cells.some((/** @type {Content} */ cell) => cell.metadata?.faultline_scenes?.[question]);
-};
+/** @type {(lesson: Lesson) => NonNullable<Lesson["bets"]>} */
+const openBets = ({ bets = [], record = {} }) => bets.filter(({ question }) => !isPlaced(record[question]));
+
+/** @type {(lesson: Lesson) => number} */
+export const countPlaced = (lesson) => (lesson.bets?.length ?? 0) - openBets(lesson).length;
+
+/** @type {(lesson: Lesson) => boolean} */
+export const isLessonDone = (lesson) => countPlaced(lesson) > 0 && openBets(lesson).length === 0;
+
+/** @type {(lesson: Lesson) => string} Returns a text such as "2 of 5 bets", or "" for a lesson without bets. */
+export const betsText = (lesson) =>
+  lesson.bets?.length ? `${countPlaced(lesson)} of ${plural(lesson.bets.length, "bet")}` : "";
+
+/** @type {(lesson: Lesson) => string} Returns the ID of the text that leads to the first open bet, or "" for the top. */
+export const cellToContinue = (lesson) => openBets(lesson)[0]?.cell ?? "";

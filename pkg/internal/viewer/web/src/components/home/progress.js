@@ -1,5 +1,7 @@
 // The student's place in the course: what is finished, and what comes next.
 
+import { plural } from "../../plural.js";
+import { betsText, countPlaced, isLessonDone } from "./lessons.js";
 import paths from "./paths.json" with { type: "json" };
 
 /** @import { Exercise, Inventory, Lesson } from "../../host.js" */
@@ -12,6 +14,24 @@ export const labelOf = ({ name, title }) => `${numberOf(name)} ${title}`;
 
 /** @type {(exercise: Exercise) => boolean} */
 export const isDone = ({ best, points }) => best >= points;
+
+/** @type {(exercise: Exercise) => boolean} Reports whether handing in the notebook may give less than its best points. */
+const hasChanged = ({ path, best, present = 0 }) => Boolean(path) && present < best;
+
+/** @type {(exercise: Exercise) => string} Returns the points of the notebook as it is, and then any better ones. */
+export const pointsText = (exercise) => {
+  const { present, best, points } = exercise;
+  if (!hasChanged(exercise)) return `${best} of ${points}${isDone(exercise) ? " ✓" : ""}`;
+  return `${present === undefined ? "no verdict is recorded for this version" : `${present} of ${points}`}; best so far: ${best}`;
+};
+
+/** @type {(exercise: Exercise) => string} */
+export const labelWithPoints = (exercise) => {
+  const label = (isDone(exercise) ? "✓ " : "") + labelOf(exercise);
+  return hasChanged(exercise) || (exercise.best > 0 && !isDone(exercise))
+    ? `${label} (${pointsText(exercise)})`
+    : label;
+};
 
 /** @type {(exercise: {name: string}) => boolean} */
 export const isQuiz = ({ name }) => /^00[ab]-/.test(name);
@@ -44,11 +64,16 @@ export const takesShortPath = (inventory) =>
 export const counted = (inventory) =>
   inventory.exercises.filter(takesShortPath(inventory) ? isStep : ({ path, best }) => path || best > 0);
 
-/** @type {(inventory: Inventory) => (Lesson & {name?: string})[]} Returns the steps of the short path that the student has. */
+/** @typedef {Lesson & {name?: string, isDone: boolean}} Step a lesson, or an exercise if it has a name */
+
+/** @type {(inventory: Inventory) => Step[]} Returns the steps of the short path that the student has. */
 export const shortPath = (inventory) =>
   paths.short.steps.flatMap((step) => {
     const e = assigned(inventory).find((e) => stepOf(e) === step);
-    return e ? [{ ...e, title: labelOf(e), isDone: isDone(e) }] : inventory.notebooks.filter((l) => l.path === step);
+    if (e) return [{ ...e, title: labelOf(e), isDone: isDone(e) }];
+    // A lesson from which an instructor has removed all bets could never be done.
+    const lessons = inventory.notebooks.filter(({ path, bets }) => path === step && bets?.length !== 0);
+    return lessons.map((lesson) => ({ ...lesson, isDone: isLessonDone(lesson) }));
   });
 
 /** @type {(inventory: Inventory) => boolean} A class may lack steps of the short path, but not its first or its last. */
@@ -61,7 +86,19 @@ export const hasCompletedShortPath = (inventory) => {
   );
 };
 
-/** @type {(inventory: Inventory, name: string) => Lesson | undefined} Returns the first unfinished step after an exercise, or else before it. */
+/** @type {(inventory: Inventory) => string} Says how far the student has come on the short path, and what is missing. */
+export const standing = (inventory) => {
+  if (hasCompletedShortPath(inventory)) return "You have completed the short path.";
+  const steps = shortPath(inventory),
+    open = steps.filter((step) => !step.isDone);
+  if (open.length === 0 || open.length === steps.length) return "";
+  const named = open.slice(0, 3).map((step) => `“${step.title}”${countPlaced(step) > 0 ? ` (${betsText(step)})` : ""}`);
+  if (open.length > named.length) named.push(`${open.length - named.length} more`);
+  const missing = new Intl.ListFormat("en-GB").format(named);
+  return `You have done ${steps.length - open.length} of the ${steps.length} steps of the short path. Still to do: ${missing}.`;
+};
+
+/** @type {(inventory: Inventory, name: string) => Step | undefined} Returns the first unfinished step after an exercise, or else before it. */
 export const stepAfter = (inventory, name) => {
   const steps = shortPath(inventory);
   return [...steps.slice(steps.findIndex((step) => step.name === name) + 1), ...steps].find((step) => !step.isDone);
@@ -73,7 +110,7 @@ export const stepAfter = (inventory, name) => {
  * @type {(inventory: Inventory, exercise: Exercise) => Lesson | undefined}
  */
 export const lessonOf = ({ notebooks }, exercise) => {
-  const lessons = notebooks.filter((lesson) => !isFurther(lesson) && numberOf(lesson.path) === exercise.lesson);
+  const lessons = notebooks.filter((l) => !l.isOwn && !isFurther(l) && numberOf(l.path) === exercise.lesson);
   return lessons.at(exercise.lesson === "00" && !isQuiz(exercise) ? -1 : 0);
 };
 
@@ -82,7 +119,10 @@ export const summary = (inventory) => {
   const all = counted(inventory),
     sum = (/** @type {"best" | "points"} */ field) => all.reduce((total, e) => total + e[field], 0);
   const path = takesShortPath(inventory) ? "Short path" : "Whole course";
-  return `${path}: ${all.filter(isDone).length} of ${all.length} exercises finished; ${sum("best")} of ${sum("points")} points.`;
+  const text = `${path}: ${all.filter(isDone).length} of ${all.length} exercises finished; ${sum("best")} of ${sum("points")} points.`;
+  const changed = all.filter(hasChanged).length;
+  if (changed === 0) return text;
+  return `${text} These are your best results. In ${plural(changed, "exercise")}, the notebook as it is now may earn less.`;
 };
 
 /**

@@ -1,11 +1,17 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { sceneType } from "../../outputs.js";
-import { hasLastBet } from "./lessons.js";
+import { betsText, cellToContinue, isLessonDone } from "./lessons.js";
 import paths from "./paths.json" with { type: "json" };
-import { following, hasCompletedShortPath, lessonOf, stepAfter, summary } from "./progress.js";
+import { following, hasCompletedShortPath, lessonOf, pointsText, standing, stepAfter, summary } from "./progress.js";
 
-const exercise = (name, lesson, best, path = name + ".ipynb") => ({ name, lesson, best, path, points: 100 });
+const exercise = (name, lesson, best, path = name + ".ipynb") => ({
+  name,
+  lesson,
+  best,
+  present: best,
+  path,
+  points: 100,
+});
 const inventory = {
   notebooks: [{ path: "notebooks/13-nakamoto.ipynb" }, { path: "notebooks/13.2-bitcoin.ipynb" }],
   exercises: [
@@ -52,7 +58,14 @@ test("no exercise belongs to further reading", () => {
 const course = (done, missing = /^$/) => {
   const all = [...paths.short.steps, "exercises/03a-once.ipynb"].filter((path) => !missing.test(path));
   return {
-    notebooks: all.filter((path) => path.startsWith("notebooks/")).map((path) => ({ path, isDone: done.test(path) })),
+    notebooks: all
+      .filter((path) => path.startsWith("notebooks/"))
+      .map((path) => ({
+        path,
+        title: path.slice(10, 12),
+        bets: [{ question: "Q" }],
+        record: done.test(path) ? { Q: {} } : {},
+      })),
     exercises: all
       .filter((path) => path.startsWith("exercises/"))
       .map((path) => exercise(path.match(/\/(.*)\./)[1], "", done.test(path) ? 100 : 0, path)),
@@ -79,14 +92,43 @@ test("the short path is complete when all the steps that the class has are done"
   assert.ok(!hasCompletedShortPath(course(/./, /notebooks/)));
 });
 
-test("a lesson is done with the last bet that it still has", () => {
-  const cell = (question, answers, bet) => ({
-    outputs: [{ data: { [sceneType]: JSON.stringify({ question, answers }) } }],
-    metadata: { faultline_scenes: { [question]: bet } },
-  });
-  const placed = cell("A", ["x"], { guess: "x" });
-  assert.ok(!hasLastBet({ cells: [placed, cell("B", ["x"])] }));
-  assert.ok(hasLastBet({ cells: [cell("B", ["x"]), cell("C", ["x"], { goals: [] })] }), "skipping a bet counts");
-  assert.ok(hasLastBet({ cells: [placed, cell("a scene without answers"), {}] }));
-  assert.ok(!hasLastBet({ cells: [{}] }) && !hasLastBet(undefined));
+test("the standing names what is missing", () => {
+  assert.equal(standing(course(/^$/)), "");
+  assert.match(standing(course(/^(?!.*06-cap)/)), /16 of the 17 steps .* Still to do: “06”\.$/);
+  assert.match(standing(course(/\/00|02a/)), /Still to do: “01”, “02”, “03” and 10 more\.$/);
+});
+
+test("a lesson is done when all its published bets are placed", () => {
+  const bets = [
+    { question: "A", cell: "" },
+    { question: "B", cell: "after-a" },
+  ];
+  const lesson = (record) => ({ bets, record });
+  assert.ok(isLessonDone(lesson({ A: { guess: "x" }, B: { goals: [] } })), "skipping a bet counts");
+  for (const B of [undefined, null, { guess: "x", isWithdrawn: true }]) {
+    const begun = lesson({ A: { guess: "x" }, B, "No longer asked": { guess: "x" } });
+    assert.deepEqual([isLessonDone(begun), betsText(begun), cellToContinue(begun)], [false, "1 of 2 bets", "after-a"]);
+  }
+  assert.ok(!isLessonDone(lesson({ B: { guess: "x" } })), "the last bet alone is not enough");
+  assert.ok(!isLessonDone({ bets: [], record: {} }));
+});
+
+test("the listed points are those of the notebook as it is", () => {
+  const solved = exercise("02a-detector", "02", 100);
+  assert.equal(pointsText(solved), "100 of 100 ✓");
+  assert.equal(pointsText({ ...solved, present: 40 }), "40 of 100; best so far: 100");
+  assert.equal(
+    pointsText({ ...solved, present: undefined }),
+    "no verdict is recorded for this version; best so far: 100",
+  );
+  assert.equal(pointsText({ ...solved, best: 0, present: undefined }), "0 of 100");
+  assert.match(
+    summary({ exercises: [{ ...solved, present: 0 }] }),
+    /In 1 exercise, the notebook as it is now may earn less/,
+  );
+});
+
+test("no exercise belongs to a copy of its lesson", () => {
+  const notebooks = [{ path: "notebooks/04-clock-Copy1.ipynb", isOwn: true }, { path: "notebooks/04-clock.ipynb" }];
+  assert.equal(lessonOf({ notebooks }, exercise("04a-sync", "04", 0)), notebooks[1]);
 });

@@ -3,12 +3,12 @@
 import { button, html } from "../../dom.js";
 import { messageOf } from "../../errors.js";
 import { link, unreadable } from "../exercise/views.js";
+import { betsText, cellToContinue, countPlaced, isLessonDone, tickRule } from "./lessons.js";
 import paths from "./paths.json" with { type: "json" };
 import {
   assigned,
   counted,
   following,
-  hasCompletedShortPath,
   isDone,
   isFurther,
   isProject,
@@ -16,16 +16,18 @@ import {
   isReference,
   isStep,
   labelOf,
+  labelWithPoints,
   lessonOf,
   numberOf,
   shortPath,
+  standing,
   stepAfter,
   summary,
   takesShortPath,
 } from "./progress.js";
 
 /** @import { Exercise, Inventory, Lesson } from "../../host.js" */
-/** @typedef {(path: string) => void} Open */
+/** @typedef {(path: string, cell?: string) => void} Open opens a notebook, at the cell with this ID if one is given */
 
 const tour = "notebooks/00-blockchain-tour.ipynb",
   start = "notebooks/00-start-here.ipynb",
@@ -51,25 +53,24 @@ const meter = (inventory) =>
     ),
   );
 
-/** @type {(inventory: Inventory) => string} */
-const standing = (inventory) => {
-  if (hasCompletedShortPath(inventory)) return "You have completed the short path.";
-  const steps = shortPath(inventory),
-    done = steps.filter((step) => step.isDone).length;
-  return done > 0 && done < steps.length ? `You have done ${done} of the ${steps.length} steps of the short path.` : "";
+/** @typedef {{text: string, label: string, first: string, cell?: string, isBegun?: boolean}} Offer */
+
+/** @type {(inventory: Inventory) => Offer} */
+const eveningOffer = ({ notebooks }) => {
+  const lesson = notebooks.find(({ path }) => path === tour),
+    { text } = paths.evening;
+  if (!lesson || countPlaced(lesson) === 0) return { text, label: "Start the tour", first: tour };
+  const label = isLessonDone(lesson) ? "Take the tour again" : "Continue the tour";
+  return { text, label, first: tour, cell: cellToContinue(lesson) };
 };
 
-/** @type {(inventory: Inventory) => {text: string, label: string, first: string, isBegun?: boolean}} Continues at the first unfinished step. */
+/** @type {(inventory: Inventory) => Offer} Continues at the first unfinished step. */
 const shortOffer = (inventory) => {
   const text = standing(inventory),
     next = shortPath(inventory).find((step) => !step.isDone);
-  if (text && next) return { text, label: `Continue: ${next.title}`, first: next.path, isBegun: true };
-  const rule = "A lesson is ticked after its last bet.";
-  return {
-    text: text || `${paths.short.text} ${rule}`,
-    label: text ? "Take it again" : "Start the short path",
-    first: tour,
-  };
+  if (text && next)
+    return { text, label: `Continue: ${next.title}`, first: next.path, cell: cellToContinue(next), isBegun: true };
+  return { text: text || paths.short.text, label: text ? "Take it again" : "Start the short path", first: tour };
 };
 
 /** @type {(inventory: Inventory, open: Open) => HTMLElement} */
@@ -78,18 +79,18 @@ const offers = (inventory, open) =>
     "div",
     { class: "faultline-paths" },
     ...[
-      { ...paths.evening, label: "Start the tour", first: tour, isBegun: false },
+      { ...paths.evening, ...eveningOffer(inventory) },
       { ...paths.short, ...shortOffer(inventory) },
-      { ...paths.full, label: "Start the course", first: start, isBegun: false },
+      { ...paths.full, label: "Start the course", first: start, cell: "", isBegun: false },
     ]
       .filter(({ first }) => [...inventory.notebooks, ...inventory.exercises].some(({ path }) => path === first))
-      .map(({ title, time, text, label, first, isBegun }) =>
+      .map(({ title, time, text, label, first, cell, isBegun }) =>
         html(
           "section",
           { class: isBegun ? "faultline-path faultline-begun" : "faultline-path" },
           html("h2", {}, title),
           html("p", {}, html("strong", {}, `${time}. `), text),
-          mainButton(label, () => open(first)),
+          mainButton(label, () => open(first, cell)),
         ),
       ),
   );
@@ -111,11 +112,23 @@ const nextExercise = (inventory, open, warmUpPath = "") => {
 
 /** @type {(exercise: Exercise, open: Open) => HTMLElement} */
 const chip = (exercise, open) => {
-  const score = exercise.best > 0 ? ` (${exercise.best} of ${exercise.points})` : "";
-  const made = link(isDone(exercise) ? `✓ ${labelOf(exercise)}` : labelOf(exercise) + score, () => open(exercise.path));
+  const made = link(labelWithPoints(exercise), () => open(exercise.path));
   made.classList.add("faultline-chip");
   made.classList.toggle("faultline-done", isDone(exercise));
   return made;
+};
+
+/** @type {(lesson: Lesson) => string} A copy has its lesson's title, so it goes by the name of its file. */
+const titleOf = ({ title, path, copyOf }) => (copyOf ? path.replace(/^.*\//, "") : title);
+
+/** @type {(lesson: Lesson, inventory: Inventory, visited: string[]) => string[]} */
+const remarksOn = (lesson, { notebooks }, visited) => {
+  const original = notebooks.find(({ path }) => path === lesson.copyOf);
+  return [
+    original ? `a copy of ${original.title}` : "",
+    paths.short.steps.includes(lesson.path) ? "short path" : "",
+    betsText(lesson) || (visited.includes(lesson.path) ? "opened" : ""),
+  ].filter(Boolean);
 };
 
 /** @type {(inventory: Inventory, visited: string[], open: Open) => HTMLElement[]} */
@@ -137,12 +150,12 @@ const outline = (inventory, visited, open) => {
   const lessonRow = (lesson) =>
     row(
       [
-        link(lesson.isDone ? `✓ ${lesson.title}` : lesson.title, () => open(lesson.path)),
-        paths.short.steps.includes(lesson.path) ? html("span", { class: "faultline-short" }, "short path") : "",
-        visited.includes(lesson.path) && !lesson.isDone ? html("span", { class: "faultline-visited" }, "opened") : "",
+        link((isLessonDone(lesson) ? "✓ " : "") + titleOf(lesson), () => open(lesson.path)),
+        ...remarksOn(lesson, inventory, visited).map((text) => html("span", { class: "faultline-remark" }, text)),
       ],
       chips((e) => lessonOf(inventory, e) === lesson),
     );
+  const published = inventory.notebooks.filter(({ isOwn }) => !isOwn);
   const others = chips((e) => !lessonOf(inventory, e) && !isProject(e)),
     project = chips(isProject);
   /** @type {(title: string, lessons: Lesson[]) => HTMLElement[]} */
@@ -154,25 +167,32 @@ const outline = (inventory, visited, open) => {
     html(
       "ul",
       { class: "faultline-outline" },
-      ...inventory.notebooks.filter((lesson) => !isReference(lesson) && !isFurther(lesson)).map(lessonRow),
+      ...published.filter((lesson) => !isReference(lesson) && !isFurther(lesson)).map(lessonRow),
       others.length > 0 ? row(["Other exercises"], others) : "",
       project.length > 0 ? row([html("strong", {}, "The project: build your own blockchain")], project) : "",
     ),
-    ...section("Reference", inventory.notebooks.filter(isReference)),
-    ...section("Further reading", inventory.notebooks.filter(isFurther)),
+    ...section("Reference", published.filter(isReference)),
+    ...section("Further reading", published.filter(isFurther)),
+    ...section(
+      "Your own notebooks",
+      inventory.notebooks.filter(({ isOwn }) => isOwn),
+    ),
   ];
 };
 
 /** @type {(inventory: Inventory, visited: string[], open: Open) => HTMLElement | string} */
 const resume = (inventory, visited, open) => {
-  const known = [...inventory.notebooks, ...assigned(inventory).map((e) => ({ path: e.path, title: labelOf(e) }))];
+  const known = [
+    ...inventory.notebooks.map((lesson) => ({ ...lesson, title: titleOf(lesson), isDone: isLessonDone(lesson) })),
+    ...assigned(inventory).map((e) => ({ path: e.path, title: labelOf(e), isDone: isDone(e) })),
+  ];
   const last = visited.map((path) => known.find((k) => k.path === path)).findLast(Boolean);
-  return last
+  return last && !last.isDone
     ? html(
         "p",
         { class: "faultline-resume" },
         "Continue where you left off: ",
-        link(last.title, () => open(last.path)),
+        link(last.title, () => open(last.path, cellToContinue(last))),
       )
     : "";
 };
@@ -182,6 +202,7 @@ export class Home {
   cluster = html("div", { class: "faultline-showcase" });
   #top = html("div");
   #bottom = html("div");
+  #shown = "";
   node = html(
     "div",
     { class: "faultline-home-content" },
@@ -206,6 +227,9 @@ export class Home {
    * @param {{warmUp?: string}} [early] is given while the exercises are unknown, apart from the path of the first
    */
   show(inventory, visited, open, early) {
+    const content = JSON.stringify([inventory, visited, early]);
+    if (content === this.#shown) return; // new buttons would lose the focus, and a click that has begun
+    this.#shown = content;
     this.#top.replaceChildren(
       ...unreadable(inventory),
       resume(inventory, visited, open),
@@ -217,12 +241,14 @@ export class Home {
       early
         ? html("p", {}, "The exercises will be listed here as soon as set-up has built faultline.")
         : meter(inventory),
+      html("p", { class: "faultline-caption" }, tickRule),
       ...outline(inventory, visited, open),
     );
   }
 
   /** @param {unknown} error */
   fail(error) {
+    this.#shown = "";
     this.#top.replaceChildren(
       html("p", { class: "faultline-problem" }, `The course cannot be listed: ${messageOf(error)}`),
     );
@@ -246,9 +272,14 @@ const onwardInCourse = (inventory, finished, open) => {
 
 /** @type {(inventory: Inventory, finished: Exercise, open: Open) => (HTMLElement | string)[]} */
 const onward = (inventory, finished, open) => {
-  if (!isStep(finished) || !takesShortPath(inventory)) return onwardInCourse(inventory, finished, open);
-  const step = stepAfter(inventory, finished.name);
-  if (step) return [mainButton(`Next ${"name" in step ? "exercise" : "lesson"}: ${step.title}`, () => open(step.path))];
+  const step = stepAfter(inventory, finished.name),
+    endsPath = shortPath(inventory).at(-1)?.name === finished.name;
+  const followsPath = isStep(finished) && (takesShortPath(inventory) || (endsPath && step));
+  if (!followsPath) return onwardInCourse(inventory, finished, open);
+  if (step) {
+    const label = `Next ${step.name ? "exercise" : "lesson"}: ${step.title}`;
+    return [mainButton(label, () => open(step.path, cellToContinue(step)))];
+  }
   const next = assigned(inventory).find((e) => !isDone(e) && !isQuiz(e));
   return next ? [mainButton(`Go on with the full course: exercise ${labelOf(next)}`, () => open(next.path))] : [];
 };

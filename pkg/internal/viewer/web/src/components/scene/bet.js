@@ -5,6 +5,7 @@
 import { html, set, setText } from "../../dom.js";
 import { buttons } from "../cluster/widgets.js";
 import { orderFor, thisReader } from "./answers.js";
+import { timeAfter, withdrawn } from "./record.js";
 
 /** @import { LiveCell } from "../controls/live.js" */
 /** @import { BetData, Progress } from "./types.js" */
@@ -76,7 +77,8 @@ export class Bet {
   /** @param {string | undefined} guess is undefined if the reader skips the bet */
   #place(guess) {
     const { right, exact } = this.data.bet;
-    this.#progress = { guess, right, exact, won: guess === right, goals: [] };
+    const placedAt = timeAfter(this.#cell?.progress.get(this.data.question));
+    this.#progress = { guess, right, exact, won: guess === right, goals: [], placedAt };
     this.#cell?.progress.set(this.data.question, this.#progress);
     if (this.element.matches(":focus-within")) this.element.focus({ preventScroll: true }); // the button is about to be disabled
     this.show(this.data);
@@ -84,7 +86,7 @@ export class Bet {
   }
 
   #withdraw() {
-    this.#cell?.progress.set(this.data.question, { ...this.#progress, isWithdrawn: true });
+    this.#cell?.progress.set(this.data.question, withdrawn(this.#cell.progress.get(this.data.question)));
     this.#progress = undefined;
     this.show(this.data);
     this.#cell?.showExplanation(false);

@@ -8,14 +8,21 @@ import { plural } from "../../plural.js";
 /** Begins the keys under which clusters keep their goals among the bets. */
 export const goalPrefix = "Goal: ";
 
+/** @type {(bet: unknown) => string} */
+const identityOf = (bet) => JSON.stringify([Object(bet).guess, Object(bet).right, Object(bet).placedAt]);
+
 /**
- * Adds a bet to others. If its question is taken, it gets a number, so that no bet replaces another.
- * @type {(bets: Pick<Map<string, unknown>, "get"> & {set(question: string, bet: unknown): unknown}, question: string, bet: unknown) => void}
+ * Adds a bet to others, and reports whether it is new. If another bet has its question, it gets a number.
+ * @type {(bets: Pick<Map<string, unknown>, "get"> & {set(question: string, bet: unknown): unknown}, question: string, bet: unknown) => boolean}
  */
 export const keepBet = (bets, question, bet) => {
   let key = question;
-  for (let n = 2; bets.get(key); n++) key = `${question} (${n})`;
+  for (let n = 2; bets.get(key); n++) {
+    if (identityOf(bets.get(key)) === identityOf(bet)) return false;
+    key = `${question} (${n})`;
+  }
   bets.set(key, bet);
+  return true;
 };
 
 /** @param {Partial<Progress>} bet */

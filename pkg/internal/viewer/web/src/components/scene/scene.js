@@ -15,6 +15,7 @@ import { Palette } from "./cast.js";
 import { GuessChart } from "./chart.js";
 import { keepBet } from "./earlier.js";
 import { Play } from "./play.js";
+import { timeAfter, withdrawn } from "./record.js";
 import { Stage } from "./stage.js";
 
 /** @import { Program } from "../cluster/types.js" */
@@ -136,8 +137,8 @@ export class Scene {
       cell = this.#cell,
       kept = /** @type {Progress | undefined} */ (cell?.progress.get(question));
     if (!cell || cell.isMoved || kept?.guess === undefined || !answers || answers.includes(kept.guess)) return kept;
-    keepBet(cell.progress, question, kept);
-    cell.progress.set(question, null);
+    if (!keepBet(cell.progress, `${question} (2)`, kept)) return { ...kept, guess: undefined }; // a skip has left it there
+    cell.progress.set(question, withdrawn(kept));
     return undefined;
   }
 
@@ -241,8 +242,10 @@ export class Scene {
 
   /** @param {Partial<Progress>} bet has no guess if the reader skips it */
   #bet(bet) {
-    const right = this.#answer;
-    this.#progress = { right, exact: this.#ending, won: bet.guess === right, goals: this.#earlierGoals, ...bet };
+    const right = this.#answer,
+      won = bet.guess === right,
+      placedAt = timeAfter(this.#cell?.progress.get(this.data.question));
+    this.#progress = { right, exact: this.#ending, won, goals: this.#earlierGoals, placedAt, ...bet };
     this.#judged ||= this.#isCharting; // a guess on a chart is judged immediately
     this.#save();
     if (this.element.matches(":focus-within")) this.element.focus({ preventScroll: true }); // the button is about to be disabled
@@ -256,7 +259,7 @@ export class Scene {
   #betAgain() {
     const place = this.element.parentElement;
     if (!place) return;
-    this.#cell?.progress.set(this.data.question, { ...this.#progress, isWithdrawn: true });
+    this.#cell?.progress.set(this.data.question, withdrawn(this.#cell.progress.get(this.data.question)));
     this.element.remove();
     showScene(place, this.data, this.#cell).element.focus({ preventScroll: true });
   }

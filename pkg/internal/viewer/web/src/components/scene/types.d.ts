@@ -111,6 +111,10 @@ export type Progress = {
   onStage?: boolean;
   /** The reader has taken the bet back, to place it again. The goals stay reached. */
   isWithdrawn?: boolean;
+  /** When the bet was placed, in milliseconds since 1970. */
+  placedAt?: number;
+  /** When it was last withdrawn or skipped, if that came later. */
+  changedAt?: number;
 };
 
 /** Move is what the reader has done, and the position of the run that was shown then. */

@@ -19,21 +19,30 @@ test("every bet on the tour of 7caf8003 survives two updates", () => {
   assert.deepEqual(withBets(updated, latest), updated);
 });
 
-test("a bet follows its question, unless the answers have changed", () => {
-  const asking = (id, question, answers, metadata = {}) => ({
-    id,
-    metadata,
-    outputs: [{ data: { [sceneType]: JSON.stringify({ question, answers }) } }],
-  });
-  const text = { cell_type: "markdown", source: "The end." };
+const asking = (id, question, metadata = {}) => ({
+  id,
+  metadata,
+  outputs: [{ data: { [sceneType]: JSON.stringify({ question }) } }],
+});
+const betting = (question, guess) => ({ faultline_scenes: { [question]: { guess } } });
+const text = { cell_type: "markdown", source: "The end." };
+
+test("a bet follows its question, and is listed once if that has gone", () => {
   const mine = [
-    asking("a", "Q", ["x", "y"], { faultline_scenes: { Q: { guess: "x" } } }),
-    asking("b", "R", ["x", "y"], { faultline_scenes: { R: { guess: "y" } } }),
-    { ...text, metadata: { faultline_scenes: { R: { guess: "older" } } } },
+    asking("a", "Q", betting("Q", "x")),
+    asking("b", "R", betting("R", "y")),
+    { ...text, metadata: betting("R", "older") },
   ];
-  assert.deepEqual(withBets(mine, [asking("c", "Q", ["x", "y"]), asking("b", "R", ["v", "w"]), text]).map(betsOf), [
+  const updated = withBets(mine, [asking("c", "Q"), asking("b", "S"), text]);
+  assert.deepEqual(updated.map(betsOf), [
     { Q: { guess: "x" } },
     {},
     { R: { guess: "y" }, "R (2)": { guess: "older" } },
   ]);
+  assert.deepEqual(betsOf(withBets(mine, updated)[2]), betsOf(updated[2]));
+});
+
+test("a cell whose outputs have been cleared still takes its bet", () => {
+  const cells = withBets([asking("a", "Q", betting("Q", "x"))], [{ id: "a", outputs: [] }, text]);
+  assert.deepEqual(cells.map(betsOf), [{ Q: { guess: "x" } }, {}]);
 });

@@ -5,6 +5,7 @@
 import { Notification } from "@jupyterlab/apputils";
 import { carriedKey, copyIn, loses, lostParts, refreshed } from "../../components/exercise/carried.js";
 import { messageOf } from "../../errors.js";
+import { backupFolder, backupPath } from "./documents.js";
 
 /** @import { JupyterFrontEnd } from "@jupyterlab/application" */
 /** @import { NotebookPanel } from "@jupyterlab/notebook" */
@@ -97,12 +98,13 @@ export const updateCopies = (notebook) => {
 };
 
 /**
- * Saves a copy's code beside the earlier notebook. It is a text, so that nothing takes it for a submission.
+ * Saves a copy's code as a text among the backups.
  * @type {(contents: JupyterFrontEnd["serviceManager"]["contents"], path: string, copy: Copy) => Promise<void>}
  */
 const backUp = async (contents, path, copy) => {
-  const backup = `${path.replace(/\.ipynb$/, "")}-backup-${new Date().toISOString().replace(/\D/g, "")}.txt`;
+  const backup = backupPath(path.replace(/\.ipynb$/, ".txt"));
   try {
+    await contents.save(backupFolder, { type: "directory" });
     await contents.save(backup, { type: "file", format: "text", content: copy.cells?.filter(Boolean).join("\n\n") });
   } catch (cause) {
     const problem = `The code of ${copy.from} was not copied, because no backup can be saved: ${messageOf(cause)}`;

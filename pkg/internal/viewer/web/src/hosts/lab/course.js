@@ -4,7 +4,6 @@
 import { PageConfig } from "@jupyterlab/coreutils";
 import { ServerConnection } from "@jupyterlab/services";
 import { hintCommand } from "../../components/exercise/verdict.js";
-import { hasLastBet } from "../../components/home/lessons.js";
 import { ask, isOurs } from "./request.js";
 
 /** @import { JupyterFrontEnd } from "@jupyterlab/application" */
@@ -85,11 +84,7 @@ export const serverCourse = (app) => {
   /** @type {Promise<unknown> | undefined} */
   let download; // shared by the charts that need it at the same time
   downloadEChartsExtras = () => (download ??= run(["warm", "--echarts"]).finally(() => (download = undefined)));
-  /** @param {string} path is read as text, which the server does not validate */
-  const read = async (path) =>
-    JSON.parse((await app.serviceManager.contents.get(path, { type: "file", format: "text", content: true })).content);
   return {
-    isLessonDone: async (path, notebook) => hasLastBet(notebook ?? (await read(path))),
     list: async (signal) => JSON.parse(await run(["list", "--json"], signal)),
     grade: async (path, signal) =>
       (await run(["grade", "--", path], signal))
@@ -98,6 +93,6 @@ export const serverCourse = (app) => {
         .map((line) => JSON.parse(line)),
     hint: async (path, stuck, signal) => JSON.parse(await run([...hintCommand(stuck), "--", path], signal)),
     hintsGiven: async (name, signal) => JSON.parse(await run(["hint", "--json", "--again", name], signal)),
-    reset: (path) => run(["reset", "--", path]),
+    reset: async (path) => JSON.parse(await run(["reset", "--json", "--", path])).backup,
   };
 };

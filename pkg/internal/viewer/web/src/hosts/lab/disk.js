@@ -4,10 +4,7 @@ import { Notification } from "@jupyterlab/apputils";
 import { messageOf } from "../../errors.js";
 import { backUpBeforeSave, protectDocuments } from "./conflicts.js";
 import { isOurServer } from "./course.js";
-import { backupPath, baseName } from "./documents.js";
-
-// The lab cannot open a file in .faultline, and a copy beside a notebook would count as a lesson or a submission.
-const folder = "backups";
+import { backupFolder, backupPath } from "./documents.js";
 
 /** @type {(app: import("@jupyterlab/application").JupyterFrontEnd) => import("./conflicts.js").Files} */
 const diskOf = (app) => ({
@@ -21,9 +18,9 @@ const diskOf = (app) => ({
     return file?.[property] === known?.[property] ? undefined : file;
   },
   async backUp({ path, type, format, content }) {
-    const backup = `${folder}/${backupPath(baseName(path))}`;
+    const backup = backupPath(path);
     try {
-      await app.serviceManager.contents.save(folder, { type: "directory" });
+      await app.serviceManager.contents.save(backupFolder, { type: "directory" });
       await app.serviceManager.contents.save(backup, { type, format, content });
     } catch (cause) {
       throw new Error(`Nothing was replaced, because no backup can be saved: ${messageOf(cause)}`, { cause });

@@ -43,7 +43,7 @@ export const sourceOf = (cell) => [cell.source].flat().join("");
 
 /**
  * Returns what a student has written in a file, as a string to compare. A notebook's
- * outputs are left out, because running it produces them again.
+ * outputs are left out, because running it produces them again, and so are its bets, which are merged.
  * @param {Body} file
  */
 export const writingOf = (file) =>
@@ -52,7 +52,6 @@ export const writingOf = (file) =>
       cell.cell_type,
       sourceOf(cell),
       cell.metadata?.faultline_guess,
-      cell.metadata?.faultline_scenes,
       Object.entries(cell.attachments ?? {}),
     ]) ?? file.content,
   );
@@ -66,21 +65,39 @@ const copiesIn = (file) => carriedBy(notebookOf(file)?.cells ?? []).map(({ cells
  */
 export const carriesMore = (file, other) => copiesIn(file).some((copy) => !copiesIn(other).includes(copy));
 
+/** @type {(file: Body) => string} Returns the writing and the carried code, as a string to compare. */
+export const versionOf = (file) => writingOf(file) + [...new Set(copiesIn(file))].sort();
+
 /** @type {(a: Body, b: Body) => boolean} */
-export const sameWriting = (a, b) => writingOf(a) === writingOf(b) && !carriesMore(a, b) && !carriesMore(b, a);
+export const sameWriting = (a, b) => versionOf(a) === versionOf(b);
 
 /** @param {string} path */
 export const baseName = (path) => path.slice(path.lastIndexOf("/") + 1);
+
+/** A backup beside its notebook would count as a lesson or a submission. */
+export const backupFolder = "backups";
+
+const backupMark = /-backup-\d{17}(?=(\.[^./]+)?$)/;
+
+/** @param {string} path */
+export const isBackup = (path) => backupMark.test(path);
+
+/** @type {(path: string) => string} Returns a path without the mark of a backup. */
+export const originalPath = (path) => path.replace(backupMark, "");
+
+/** @type {(path: string) => string} Returns where a file belongs. Earlier releases kept a backup beside its notebook. */
+export const inBackups = (path) => (isBackup(path) ? `${backupFolder}/${baseName(path)}` : path);
 
 /**
  * Returns what the paths of all backups of a file begin with.
  * @param {string} path
  */
-export const backupPrefix = (path) => path.replace(/(\.[^./]+)?$/, "-backup-");
+export const backupPrefix = (path) =>
+  `${backupFolder}/${baseName(originalPath(path)).replace(/(\.[^.]+)?$/, "-backup-")}`;
 
 /** @param {string} path */
-export const backupPath = (path) =>
-  backupPrefix(path) + new Date().toISOString().replace(/\D/g, "") + (/\.[^./]+$/.exec(path)?.[0] ?? "");
+export const backupPath = (path, time = Date.now()) =>
+  backupPrefix(path) + new Date(time).toISOString().replace(/\D/g, "") + (/\.[^./]+$/.exec(path)?.[0] ?? "");
 
 /**
  * Returns the name or the number of the exercise that a notebook is, or "".

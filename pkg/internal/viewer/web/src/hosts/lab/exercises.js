@@ -13,12 +13,14 @@ import { achievement } from "../../components/home/view.js";
 import { button, html } from "../../dom.js";
 import { messageOf } from "../../errors.js";
 import { solutionType, textOf } from "../../outputs.js";
+import { announceProgress } from "../changes.js";
 import { Attention } from "./attention.js";
-import { withBets, withGuesses } from "./bets.js";
+import { guessKey, takeBets, withGuesses } from "./bets.js";
 import { carryParts, openParts, readParts } from "./carry.js";
 import { exerciseOf, sendCells } from "./cells.js";
+import { openContexts } from "./conflicts.js";
 import { homeCommand } from "./home.js";
-import { listWithLessons } from "./inventory.js";
+import { openAt } from "./scroll.js";
 import { ended, isPending } from "./setup.js";
 
 /** @import { JupyterFrontEnd, JupyterFrontEndPlugin } from "@jupyterlab/application" */
@@ -99,13 +101,11 @@ const labelSolution = (notebook) => {
  */
 const keepBets = async ({ context }, mine) => {
   const original = /** @type {Content} */ (context.model.toJSON());
-  // A cell that the reader has broken no longer shows its bet, so it is matched by its original text.
-  const sources = new Map(original.cells.map((/** @type {Content} */ { id, source }) => [id, source]));
-  const unedited = mine.map((cell) => ({ ...cell, source: sources.get(cell.id) ?? cell.source }));
-  const cells = withGuesses(mine, withBets(unedited, original.cells));
-  if (cells.every((cell, i) => cell === original.cells[i])) return;
-  context.model.fromJSON({ ...original, cells });
-  await context.save();
+  withGuesses(mine, original.cells).forEach((cell, i) => {
+    if (cell !== original.cells[i]) context.model.cells.get(i).setMetadata(guessKey, cell.metadata[guessKey]);
+  });
+  takeBets(context.model, mine);
+  if (context.model.dirty) await context.save();
 };
 
 /**
@@ -145,14 +145,15 @@ export const exercisesPlugin = (courseOf, counts) => {
       });
     };
 
-    /** @param {NotebookPanel} notebook */
-    const openBeside = (notebook) => (/** @type {string} */ path) =>
-      app.commands.execute("docmanager:open", { path, options: { ref: notebook.id, mode: "tab-after" } });
+    /** @type {(notebook: NotebookPanel) => import("../../components/home/view.js").Open} */
+    const openBeside = (notebook) => (path, cell) => openAt(app, path, cell, { ref: notebook.id, mode: "tab-after" });
 
-    /** Opens a lesson as a plain page if it has one. @param {NotebookPanel} notebook */
-    const goOnFrom = (notebook) => (/** @type {string} */ path) => {
+    /** @type {typeof openBeside} Opens a lesson as a plain page if it has one. */
+    const goOnFrom = (notebook) => async (path, cell) => {
       const page = course.pageOf?.(path);
-      return page ? location.assign(page) : openBeside(notebook)(path);
+      if (!page) return openBeside(notebook)(path, cell);
+      for (const context of openContexts(app)) if (context.model.dirty) await context.save();
+      location.assign(cell ? `${page}#cell-${cell}` : page);
     };
 
     /** @type {WeakMap<NotebookPanel, Attention>} */
@@ -175,6 +176,7 @@ export const exercisesPlugin = (courseOf, counts) => {
         const copies = copiesOf(notebook),
           judged = judgedText(copies.shown());
         const { outputs, isOutdated } = await gradeAsShown(copies, () => course.grade(pathOf(notebook), signal));
+        announceProgress();
         const offer = outputs.find((data) => solutionType in data); // it becomes a link
         const cards = outputs.filter((data) => data !== offer);
         const shown = await Promise.all(cards.map((data) => render(notebook.content.rendermime, data)));
@@ -182,7 +184,7 @@ export const exercisesPlugin = (courseOf, counts) => {
         const mark = outdatedMark(notebook, () => judged !== judgedText(copies.shown()));
         if (isOutdated || !allPassed(outputs) || isSolution(notebook)) return [mark, ...shown];
         const exercise = exerciseOf(notebook);
-        return listWithLessons(app, course, signal).then(
+        return course.list(signal).then(
           (inventory) => {
             const name = findExercise(inventory.exercises, exercise)?.name ?? exercise;
             const solution = textOf(offer?.[solutionType]);
@@ -222,18 +224,27 @@ export const exercisesPlugin = (courseOf, counts) => {
       );
 
     /**
-     * Shows the original notebook, and returns a sentence that names the backup of what the page showed.
+     * Shows the original notebook, and returns the path of the backup of what the page showed, or "".
      * @param {NotebookPanel} notebook
      */
     const reset = async (notebook) => {
       await save(notebook);
       const mine = copiesOf(notebook).shown();
-      const said = await course.reset(pathOf(notebook));
+      const backup = await course.reset(pathOf(notebook));
       notebooks.get(notebook)?.noteVerdict([]);
       await notebook.context.revert(); // reads the file again, without a question
       if (isLesson(notebook)) await keepBets(notebook, mine);
-      return said;
+      return backup;
     };
+
+    /** @type {(notebook: NotebookPanel, subject: string, backup: string) => HTMLElement} */
+    const tellOfBackup = (notebook, subject, backup) =>
+      html(
+        "p",
+        {},
+        `${subject} is kept as ${backup}. `,
+        views.link("Open the backup", () => openBeside(notebook)(backup)),
+      );
 
     /** @param {NotebookPanel} notebook */
     const startOver = async (notebook) => {
@@ -247,20 +258,23 @@ export const exercisesPlugin = (courseOf, counts) => {
       openPanel(notebook);
       await fill("One moment.", async () => {
         const before = notebook.context.model.toJSON();
-        const said = await reset(notebook);
+        const backup = await reset(notebook);
         const blank = judgedText(copiesOf(notebook).shown());
         await notebook.sessionContext.session?.kernel?.restart();
+        if (!backup) return [html("p", {}, `The ${kind} was reset. You had written nothing, so there is no backup.`)];
         const undo = views.link("Restore my work", () =>
           panel.fill("One moment.", async () => {
-            if (notebook.isDisposed)
-              throw new Error(`The notebook is closed, so copy your work from the backup: ${said}`);
-            const kept = blank === judgedText(copiesOf(notebook).shown()) ? [] : [html("p", {}, await reset(notebook))];
+            if (notebook.isDisposed) throw new Error(`The notebook is closed, so copy your work from ${backup}.`);
+            const since = blank === judgedText(copiesOf(notebook).shown()) ? "" : await reset(notebook),
+              kept = since ? [tellOfBackup(notebook, "What you have written since", since)] : [],
+              withLaterBets = copiesOf(notebook).shown();
             notebook.context.model.fromJSON(before);
+            takeBets(notebook.context.model, withLaterBets);
             await notebook.context.save();
             return [...kept, html("p", {}, "Your work has been restored.")];
           }),
         );
-        return [html("p", {}, said), undo];
+        return [tellOfBackup(notebook, `The ${kind} was reset. Your previous version`, backup), html("p", {}, undo)];
       });
     };
 

@@ -8,6 +8,7 @@ import { formatPlugin } from "./format.js";
 import { homePlugin } from "./home.js";
 import { livePlugin } from "./live.js";
 import { menusPlugin } from "./menus.js";
+import { shareBets } from "./progress.js";
 import { quizPlugin } from "./quiz.js";
 import { setupPlugin } from "./setup.js";
 
@@ -18,6 +19,7 @@ export const plugins = async () => {
   const address = PageConfig.getOption("faultlineSiteUrl");
   /** @type {typeof import("../site/plugin.js") | undefined} */
   const site = address ? await import(address) : undefined;
+  if (site) shareBets(site.betsOf);
   const courseOf = site?.siteCourse ?? serverCourse;
   const isOurLab = Boolean(site) || isOurServer();
   return [

@@ -7,7 +7,8 @@ import { NotebookPanel } from "@jupyterlab/notebook";
 import { Widget } from "@lumino/widgets";
 import { Visits } from "../../components/home/progress.js";
 import { Home } from "../../components/home/view.js";
-import { listWithLessons } from "./inventory.js";
+import { announceProgress, onProgress } from "../changes.js";
+import { openAt } from "./scroll.js";
 import { earlyCourse } from "./setup.js";
 
 /** @import { JupyterFrontEnd, JupyterFrontEndPlugin } from "@jupyterlab/application" */
@@ -46,11 +47,13 @@ export const homePlugin = (courseOf, opensAtStart, followsLastTab) => {
     if (!shell) return;
     const course = courseOf(app);
     const visits = new Visits(PageConfig.getOption("serverRoot") || PageConfig.getBaseUrl());
-    const open = (/** @type {string} */ path) => app.commands.execute("docmanager:open", { path });
+    /** @type {import("../../components/home/view.js").Open} */
+    const open = (path, cell) => openAt(app, path, cell);
 
     class Tab extends Widget {
       home = new Home();
       playing = playRecording(this.home.cluster);
+      #requests = 0;
 
       constructor() {
         super();
@@ -63,14 +66,15 @@ export const homePlugin = (courseOf, opensAtStart, followsLastTab) => {
 
       /** @override */
       onAfterShow() {
-        earlyCourse()
-          .then(
-            ({ lessons: notebooks, warmUp }) =>
-              notebooks && this.home.show({ notebooks, exercises: [], next: "" }, visits.paths, open, { warmUp }),
-          )
-          .then(() => listWithLessons(app, course))
-          .then((inventory) => this.home.show(inventory, visits.paths, open))
-          .catch((error) => this.home.fail(error));
+        this.#list().catch((error) => this.home.fail(error));
+      }
+
+      async #list() {
+        const request = ++this.#requests,
+          { lessons: notebooks, warmUp } = await earlyCourse();
+        if (notebooks) this.home.show({ notebooks, exercises: [], next: "" }, visits.paths, open, { warmUp });
+        const inventory = await course.list();
+        if (request === this.#requests) this.home.show(inventory, visits.paths, open);
       }
 
       /** @override */
@@ -89,6 +93,11 @@ export const homePlugin = (courseOf, opensAtStart, followsLastTab) => {
         this.dispose();
       }
     }
+
+    app.serviceManager.contents.fileChanged.connect(announceProgress);
+    onProgress(() => {
+      for (const tab of shell.widgets("main")) if (tab instanceof Tab && tab.isVisible) tab.onAfterShow();
+    });
 
     const execute = () => {
       const tabs = [...shell.widgets("main")];

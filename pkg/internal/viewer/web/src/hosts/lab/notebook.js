@@ -9,6 +9,7 @@ import { markKey } from "../../components/outdated/origins.js";
 import { sceneType } from "../../outputs.js";
 import { outputsOf } from "./cells.js";
 import { kernelAdvice } from "./course.js";
+import { progressOf } from "./progress.js";
 import { ask, isOurs } from "./request.js";
 import { ended } from "./setup.js";
 import { showExplanation } from "./explanation.js";
@@ -20,7 +21,6 @@ import { runAside, runInPlace } from "./waiting.js";
 /** @import { Widget } from "@lumino/widgets" */
 /** @import { Cell, Input, Output, Reply } from "../../host.js" */
 
-const progressKey = "faultline_scenes";
 const failure = "The cell has failed: read its message, fix it, and try again.";
 const outputsClass = "faultline-outputs"; // by which components find their cell's outputs
 
@@ -110,15 +110,7 @@ const replaceOutputs = (cell, outputs) => {
 const adapt = (notebook, cell, areas) => {
   const { id } = cell;
   return {
-    progress: {
-      get: (question) => cell.getMetadata(progressKey)?.[question],
-      set: (question, value) =>
-        cell.isDisposed ||
-        cell.setMetadata(progressKey, {
-          ...cell.getMetadata(progressKey),
-          [question]: JSON.parse(JSON.stringify(value)),
-        }),
-    },
+    progress: progressOf(notebook.context, cell),
     areas: () => [...areas].filter(({ isDisposed }) => !isDisposed).map(({ node }) => node),
     outputs: () => (cell.isDisposed ? [] : outputsOf(cell).map(({ data }) => data)),
     replaceOutputs: (outputs) => replaceOutputs(cell, outputs),
@@ -160,6 +152,10 @@ class LiveNotebook extends EventTarget {
     sessionContext.statusChanged.connect((_, status) => {
       if (["restarting", "autorestarting", "dead"].includes(status)) this.#reset();
     });
+  }
+
+  get context() {
+    return this.#context;
   }
 
   /** @param {Content} message */

@@ -78,6 +78,18 @@ export const goToCell = async (notebook, cell, fragment = "") => {
 };
 
 /**
+ * Opens a file, at the cell with this ID if it is a notebook that has one.
+ * @type {(app: import("@jupyterlab/application").JupyterFrontEnd, path: string, id?: string, options?: {ref: string, mode: string}) => Promise<void>}
+ */
+export const openAt = async (app, path, id, options) => {
+  const panel = await app.commands.execute("docmanager:open", { path, ...(options && { options }) });
+  if (!id || !panel) return;
+  await Promise.all([panel.context.ready, panel.revealed]);
+  const cell = panel.content.widgets?.find((/** @type {Cell} */ { model }) => model.id === id);
+  if (cell) await goToCell(panel.content, cell);
+};
+
+/**
  * Returns the cell that has the anchor or the heading which a link's fragment names.
  * @type {(notebook: Notebook, fragment: string) => Cell | undefined}
  */

@@ -1,46 +1,79 @@
 // The script of the root page. It offers the tour's first bet, or else plays a recorded run,
-// and shows how far the reader has come on the short path.
+// and shows how far the reader has come.
 
-import { html, setText } from "../../dom.js";
+import { betsText, cellToContinue, countPlaced, isLessonDone, tickRule } from "../../components/home/lessons.js";
+import { isDone, shortPath, standing } from "../../components/home/progress.js";
+import { html, set, setText } from "../../dom.js";
+import { onProgress } from "../changes.js";
+import { progress } from "../site/record.js";
+import { betsOf, takeInStored } from "../site/recorded.js";
 import { PageCell } from "./cell.js";
 import { download } from "./download.js";
-import { progressOf } from "./progress.js";
-import { isStepDone } from "./steps.js";
+import { files, hasFiles } from "./files.js";
+import { offerWorkFile } from "./work.js";
 
-/** Ticks the steps that are done, and offers the first that is not. */
-const showSteps = async () => {
-  /** @type {import("./steps.js").Step[]} */
-  const steps = JSON.parse(document.getElementById("steps")?.textContent ?? "[]");
-  const isDone = await Promise.all(steps.map((step) => isStepDone(step).catch(() => false))), // storage may be turned off
-    done = steps.filter((_, i) => isDone[i]),
-    next = steps[isDone.indexOf(false)];
-  for (const link of document.querySelectorAll(".lessons a"))
-    link.classList.toggle(
-      "done",
-      done.some(({ address }) => address === link.getAttribute("href")),
-    );
-  if (done.length === 0) return;
-  const label = next
-    ? `Continue the short path: ${next.title}`
-    : "You have completed the short path: see the full course";
-  document
-    .querySelector(".hero .primary")
-    ?.replaceWith(html("a", { class: "button primary", href: next?.address ?? "#course" }, label));
+/** @import { Cell, Exercise, Inventory, Lesson } from "../../host.js" */
+
+const tourPath = "notebooks/00-blockchain-tour.ipynb";
+
+/** @type {(id: string) => HTMLElement} */
+const byID = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
+
+/** @type {{notebooks: Lesson[], exercises: Exercise[], addresses: Record<string, string>}} see listing in pkg/internal/site/reader */
+const listing = JSON.parse(byID("listing").textContent);
+
+/** @returns {Inventory} This page does not know what exercises are worth, so their points are shares. */
+const takeInventory = () => ({
+  notebooks: listing.notebooks.map((lesson) => ({ ...lesson, record: betsOf(lesson.path)?.all() })),
+  exercises: listing.exercises.map((exercise) => ({ ...exercise, points: 1, best: progress(exercise).share })),
+  next: "",
+});
+
+/** @param {Lesson} step */
+const addressToContinue = (step) =>
+  listing.addresses[step.path] + (cellToContinue(step) && `#cell-${cellToContinue(step)}`);
+
+/** @type {(path: string, isTicked: boolean, bets?: string) => void} */
+const mark = (path, isTicked, bets = "") => {
+  const link = document.querySelector(`.lessons a[href="${CSS.escape(listing.addresses[path])}"]`);
+  if (!link) return;
+  link.classList.toggle("done", isTicked);
+  set(link, { "data-bets": bets || undefined });
 };
-addEventListener("pageshow", showSteps); // also after Back
 
-const place = /** @type {HTMLElement} */ (document.getElementById("cluster"));
+/** @type {(inventory: Inventory) => [label: string, address: string] | undefined} */
+const mainOffer = (inventory) => {
+  const steps = shortPath(inventory),
+    next = steps.find((step) => !step.isDone);
+  if (steps[0]?.path !== tourPath) return undefined;
+  if (!next) return ["See the full course", "#course"];
+  if (next !== steps[0]) return [`Continue the short path: ${next.title}`, addressToContinue(next)];
+  return [countPlaced(next) > 0 ? "Continue the tour" : "Start the tour", addressToContinue(next)];
+};
+
+const showProgress = () => {
+  const inventory = takeInventory();
+  for (const lesson of inventory.notebooks) mark(lesson.path, isLessonDone(lesson), betsText(lesson));
+  for (const exercise of inventory.exercises) mark(exercise.path, isDone(exercise));
+  setText(byID("standing"), standing(inventory));
+  const [label, href] = mainOffer(inventory) ?? [];
+  if (!label) return;
+  setText(byID("tour"), label);
+  set(byID("tour"), { href });
+};
+
+byID("work").append(html("p", { class: "note" }, tickRule));
+offerWorkFile(byID("work"));
+showProgress();
+onProgress(showProgress);
+hasFiles()
+  .then((has) => (has ? takeInStored(files) : undefined))
+  .catch(() => {}); // storage may be turned off
+
+const place = byID("cluster");
 const area = /** @type {HTMLElement | null} */ (place.querySelector(".faultline-outputs"));
 if (area) {
-  const tour = /** @type {HTMLAnchorElement} */ (document.getElementById("tour"));
-  const offerToContinue = () => {
-    if (!area.querySelector("[data-played]")) return;
-    setText(tour, "Continue the tour: can Bob stop her?");
-    tour.hash = place.dataset.sequel ?? "";
-  };
-  new PageCell(area, progressOf(tour.pathname)); // the bet counts in the tour
-  area.addEventListener("faultline-progress", offerToContinue);
-  offerToContinue();
+  new PageCell(area, /** @type {Cell["progress"]} */ (betsOf(tourPath))); // the bet counts in the tour
 } else {
   Promise.all([
     import("../../components/cluster/viewer.js"),

@@ -2,8 +2,9 @@
 // can be read without it.
 
 import { html, set } from "../../dom.js";
+import { storedUnder } from "../site/record.js";
 import { linesOf, PageCell } from "./cell.js";
-import { keptProgress, showEarlierBets, showProgress, storedUnder } from "./progress.js";
+import { keptProgress, showBetsPlaced, showEarlierBets, showProgress } from "./progress.js";
 import { shareDesigns } from "./share.js";
 import { followStory } from "./story.js";
 
@@ -163,6 +164,7 @@ const shown = showOutputs();
 if (document.querySelector(".lesson.tour")) followStory(shown);
 shown.then(() => {
   showProgress(all(".contents a"));
+  showBetsPlaced();
   showEarlierBets(scripts.map((data) => JSON.parse(data.textContent).question));
   showLostGuesses();
   shareDesigns();

@@ -1,73 +1,38 @@
-// Keeps a page's bets and goals in the browser, and shows how far the reader has come.
+// Shows how far the reader has come in a lesson.
 
+import { betsText, cellToContinue, isLessonDone } from "../../components/home/lessons.js";
 import { goalPrefix, listEarlierBets } from "../../components/scene/earlier.js";
 import { html, set, setText } from "../../dom.js";
 import { plural } from "../../plural.js";
+import { onProgress } from "../changes.js";
+import { betsOn } from "../site/record.js";
 
-/** @import { Cell } from "../../host.js" */
+export const keptProgress = betsOn(location.pathname.replace(/^.*\//, ""));
 
-/** @type {Map<string, unknown>} what could not be stored */
-const unsaved = new Map();
-
-/** @param {string} question */
-const keyOf = (question, page = location.pathname) => `faultline-scene ${page} ${question}`;
-
-/** @type {(page: string) => Cell["progress"]} Returns the bets and goals of the page with this path. */
-export const progressOf = (page) => ({
-  get(question) {
-    try {
-      return unsaved.get(question) ?? JSON.parse(localStorage.getItem(keyOf(question, page)) ?? "null");
-    } catch {
-      return undefined;
-    }
-  },
-  set(question, value) {
-    try {
-      localStorage.setItem(keyOf(question, page), JSON.stringify(value));
-    } catch {
-      unsaved.set(question, value); // it then lasts as long as the page
-    }
-  },
-});
-
-export const keptProgress = progressOf(location.pathname);
-
-/** Stores a text if the browser allows it. @type {(key: string, text: string) => void} */
-export const store = (key, text) => {
-  try {
-    localStorage.setItem(key, text);
-  } catch {
-    // Storage is turned off or full. The page works without it.
-  }
+/** Says at the end of the page whether the lesson is done, and otherwise links to its first open bet. */
+export const showBetsPlaced = () => {
+  const bets = JSON.parse(document.getElementById("bets")?.textContent ?? "[]");
+  if (bets.length === 0) return;
+  const text = html("span"),
+    link = html("a", {}, "Go to the first open bet");
+  const update = () => {
+    const lesson = { path: "", title: "", bets, record: keptProgress.all() },
+      cell = cellToContinue(lesson);
+    setText(text, isLessonDone(lesson) ? "✓ You have placed all bets." : `You have placed ${betsText(lesson)}. `);
+    set(link, { hidden: isLessonDone(lesson), href: cell ? `#cell-${cell}` : "#main" });
+  };
+  document.querySelector(".neighbours")?.before(html("p", { class: "placed text" }, text, link));
+  onProgress(update);
+  update();
 };
-
-/**
- * Returns what the browser has stored under keys that begin with a prefix, by the rest of the key.
- * @type {(prefix: string) => [string, string][]}
- */
-export const storedUnder = (prefix) => {
-  try {
-    return Object.keys(localStorage)
-      .filter((key) => key.startsWith(prefix))
-      .sort()
-      .map((key) => [key.slice(prefix.length), localStorage.getItem(key) ?? ""]);
-  } catch {
-    return []; // storage is turned off
-  }
-};
-
-/** @param {string} page */
-export const hasBetsOn = (page) => storedUnder(keyOf("", page)).length > 0;
 
 /**
  * Lists, at the end of the page, the stored bets on other questions than these.
  * @param {string[]} asked
  */
 export const showEarlierBets = (asked) => {
-  const questions = storedUnder(keyOf(""))
-      .map(([question]) => question)
-      .filter((question) => !asked.includes(question) && !question.startsWith(goalPrefix)),
-    list = listEarlierBets(questions.map((question) => [question, keptProgress.get(question)]));
+  const isEarlier = (/** @type {string} */ question) => !asked.includes(question) && !question.startsWith(goalPrefix),
+    list = listEarlierBets(Object.entries(keptProgress.all()).filter(([question]) => isEarlier(question)));
   if (list) document.querySelector(".neighbours")?.before(html("div", { class: "text" }, list));
 };
 

@@ -1,48 +1,18 @@
 // The practice quiz on the plain pages: on its own page, and after each part of the tour.
 // Both keep the answers in the same place in the browser.
 
-import { answerIn, blankAnswer, checkedKey, fieldKey, isRight, read } from "../../components/quiz/answer.js";
+import { answerIn, checkedKey, fieldKey, isRight, read } from "../../components/quiz/answer.js";
 import { formOf } from "../../components/quiz/form.js";
 import { retiredQuizzes } from "../../components/quiz/retired.js";
 import { html, setText } from "../../dom.js";
 import { messageOf } from "../../errors.js";
+import { answers } from "../site/record.js";
 import { download } from "./download.js";
 
 /** @import { Field } from "../../components/quiz/answer.js" */
 /** @import { TextCell } from "../../host.js" */
-/** @typedef {{text: string, checked?: boolean}} Stored */
 
 const page = new URL("quiz.html", location.href);
-
-/** @type {Map<string, string>} the answers that the browser's storage has refused */
-const unsaved = new Map();
-
-/**
- * The key has the question's version, so that an answer does not count for a question that has changed.
- * @param {Field} field
- */
-const keyOf = ({ question, version }) => `faultline-quiz ${page.pathname} ${question} ${version}`;
-
-/** @type {(field: Field) => Stored} */
-const load = (field) => {
-  try {
-    const { text, checked } = JSON.parse(unsaved.get(keyOf(field)) ?? localStorage.getItem(keyOf(field)) ?? "");
-    return { text: String(text), checked };
-  } catch {
-    return { text: blankAnswer };
-  }
-};
-
-/** @type {(field: Field, changes: Partial<Stored>) => void} */
-const store = (field, changes) => {
-  const stored = JSON.stringify({ ...load(field), ...changes });
-  try {
-    localStorage.setItem(keyOf(field), stored);
-    unsaved.delete(keyOf(field));
-  } catch {
-    unsaved.set(keyOf(field), stored);
-  }
-};
 
 /** @type {(section: HTMLElement) => Field} */
 const fieldOf = (section) => JSON.parse(section.dataset.field ?? "");
@@ -57,13 +27,13 @@ const addForm = (section) => {
   /** @type {TextCell} */
   const cell = {
     get text() {
-      return load(field).text;
+      return answers.get(field).text;
     },
     set text(text) {
-      store(field, { text });
+      answers.change(field, { text });
     },
-    getMetadata: () => load(field).checked,
-    setMetadata: (_, checked) => store(field, { checked: Boolean(checked) }),
+    getMetadata: () => answers.get(field).checked,
+    setMetadata: (_, checked) => answers.change(field, { checked: Boolean(checked) }),
     focus: () => {},
   };
   const { form, refresh } = formOf(cell, field, lesson);
@@ -72,7 +42,7 @@ const addForm = (section) => {
     { class: "note", hidden: true },
     "This browser cannot keep your answers, so they last only as long as this page.",
   );
-  form.addEventListener("input", () => setTimeout(() => (warning.hidden = !unsaved.has(keyOf(field)))));
+  form.addEventListener("input", () => setTimeout(() => (warning.hidden = !answers.isUnsaved(field))));
   section.querySelector(".faultline-quiz-fallback")?.remove();
   section.append(form, warning);
   refresh();
@@ -104,7 +74,7 @@ const unfinished = { wrong: "Wrong", unchecked: "Not yet checked", blank: "Not a
 
 /** @type {(field: Field) => "right" | keyof typeof unfinished} */
 const outcomeOf = (field) => {
-  const { text, checked } = load(field);
+  const { text, checked } = answers.get(field);
   if (!answerIn(text)) return "blank";
   if (!checked) return "unchecked";
   const { value } = read(answerIn(text), field);
@@ -145,13 +115,13 @@ const save = (notebook) => {
  * @param {Field[]} retired
  */
 const offerRetiredAnswers = (result, retired) => {
-  const answered = retired.filter((field) => answerIn(load(field).text));
+  const answered = retired.filter((field) => answerIn(answers.get(field).text));
   if (answered.length === 0) return;
   const cells = answered.map((field) => ({
     cell_type: "markdown",
     id: `${field.question}-answer`,
     metadata: { [fieldKey]: { question: field.question, number: field.number, version: field.version } },
-    source: load(field).text,
+    source: answers.get(field).text,
   }));
   const onclick = () =>
     save({ cells, metadata: { faultline: { exercise: "00a-quiz" } }, nbformat: 4, nbformat_minor: 5 });
@@ -171,7 +141,7 @@ const downloadAnswers = async (address) => {
   for (const cell of notebook.cells) {
     const field = cell.metadata[fieldKey];
     if (!field) continue;
-    const { text, checked } = load(field);
+    const { text, checked } = answers.get(field);
     cell.source = text;
     if (checked) cell.metadata[checkedKey] = true;
   }

@@ -3,7 +3,7 @@
 import { button, html, set, setText } from "../../dom.js";
 import { isAborted, messageOf } from "../../errors.js";
 import { damageOf, designIn, fragmentOf, laterChoices } from "./design.js";
-import { store, storedUnder } from "./progress.js";
+import { store, storedUnder } from "../site/record.js";
 
 /** @import { Scorecard } from "../../components/scorecard/scorecard.js" */
 

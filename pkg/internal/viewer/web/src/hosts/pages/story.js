@@ -4,7 +4,7 @@
 
 import { button, html, set, setText } from "../../dom.js";
 import { keepPlace } from "./place.js";
-import { store, storedUnder } from "./progress.js";
+import { store, storedUnder } from "../site/record.js";
 
 const ruleLabel = /^Bob['’]s rule:\s*/;
 

@@ -3,14 +3,14 @@
 import { judgedText } from "../../components/exercise/judged.js";
 import { findExercise } from "../../components/exercise/recognise.js";
 import { checksIn, shareOf } from "../../components/exercise/verdict.js";
-import { hasLastBet, lastBet } from "../../components/home/lessons.js";
 import { hash } from "../../components/outdated/fingerprint.js";
 import * as quiz from "../../components/quiz/verdict.js";
 import { html } from "../../dom.js";
-import { backupPath, exerciseIn } from "../lab/documents.js";
-import { hasBetsOn, progressOf } from "../pages/progress.js";
-import { course, getJSON, note, plainPageOf, progress, published } from "./course.js";
+import { exerciseIn, notebookOf, sameWriting } from "../lab/documents.js";
+import { course, getJSON, plainPageOf, published } from "./course.js";
 import { hintsTaken, nextExercise, nextHints, pointsOf, withVerdict } from "./progress.js";
+import { note, progress } from "./record.js";
+import { betsOf, clearAnswers, recorded } from "./recorded.js";
 import { executeOnce } from "./session.js";
 
 /** @import { JupyterFrontEnd } from "@jupyterlab/application" */
@@ -65,6 +65,23 @@ const timeOfEdit = async (file) => {
   return JSON.stringify(file.content) === JSON.stringify(original) ? undefined : Date.parse(file.last_modified);
 };
 
+/** @type {typeof judgedText} */
+const hashOf = (cells) => hash(judgedText(cells));
+
+/**
+ * Returns the points of the text that Download would give, or undefined if it has had no verdict.
+ * @type {(exercise: Exercise, file: Document | null) => number | undefined}
+ */
+const presentPoints = (exercise, file) => {
+  const { earned = {}, graded } = progress(exercise);
+  const cells = file && notebookOf(recorded(file))?.cells,
+    text = cells ? hashOf(cells) : "";
+  // Earlier releases recorded only the checks that the latest text had passed.
+  const isSolved = graded?.text === text && exercise.checks.every((check) => graded.passed.includes(check));
+  const share = isSolved ? 1 : earned[text];
+  return share === undefined ? undefined : pointsOf(share, exercise.points);
+};
+
 /** It comes first in a verdict, because a long card fills the panel. */
 const handIn = { "text/html": "<p>To hand in this notebook, choose <b>File → Download</b>.</p>" };
 
@@ -103,36 +120,35 @@ const runChecks = async (exercise, cells, signal) => {
 
 /**
  * @param {JupyterFrontEnd} app
- * @param {(path: string) => Promise<Document | null>} stored returns a file from the browser's storage
+ * @param {Promise<import("./store.js").Store>} started
  * @returns {Course}
  */
-export const courseOf = ({ serviceManager: { contents } }, stored) => {
+export const courseOf = ({ serviceManager: { contents } }, started) => {
   /** @type {(path: string) => Promise<Content>} */
   const read = async (path) => (await contents.get(path, { content: true, type: "notebook", format: "json" })).content; // an upload is stored as bytes
   return {
     async list() {
-      const exercises = course.exercises.map((e) => ({
-        ...e,
-        best: pointsOf(progress(e).share, e.points),
-        hints: hintsTaken(progress(e)),
-      }));
-      const states = exercises.map(async ({ name, path, best, points }) => ({
-        name,
-        done: best >= points,
-        edited: await timeOfEdit(await stored(path)),
-      }));
-      return { notebooks: course.notebooks, exercises, next: nextExercise(await Promise.all(states)) };
+      const store = await started;
+      await store.ready;
+      const states = course.exercises.map(async (e) => {
+        const file = await store.current(e.path),
+          best = pointsOf(progress(e).share, e.points);
+        return {
+          listed: { ...e, best, present: presentPoints(e, file), hints: hintsTaken(progress(e)) },
+          name: e.name,
+          done: best >= e.points,
+          edited: await timeOfEdit(file),
+        };
+      });
+      const exercises = await Promise.all(states);
+      return {
+        notebooks: course.notebooks.map((lesson) => ({ ...lesson, record: betsOf(lesson.path)?.all() })),
+        exercises: exercises.map(({ listed }) => listed),
+        next: nextExercise(exercises),
+      };
     },
 
     pageOf: plainPageOf,
-
-    async isLessonDone(path, notebook) {
-      if (hasLastBet(notebook ?? (await stored(path))?.content)) return true;
-      const address = plainPageOf(path),
-        page = address && new URL(address).pathname;
-      if (!page || !hasBetsOn(page)) return false; // without downloading the lesson
-      return Boolean(progressOf(page).get(lastBet(await getJSON(`files/${path}`))));
-    },
 
     async grade(path, signal) {
       const mine = await read(path);
@@ -144,8 +160,13 @@ export const courseOf = ({ serviceManager: { contents } }, stored) => {
       const checks = checksIn(shown);
       const passed = checks.filter((check) => check.passed).map(({ name }) => name);
       const hasRun = checks.some(({ name }) => exercise.checks.includes(name)); // a quiz's card has other names
-      const graded = hasRun ? { text: hash(judgedText(mine.cells)), passed } : undefined;
-      note(exercise, { share: Math.max(progress(exercise).share, shareOf(checks)), graded });
+      const text = hashOf(mine.cells),
+        { share, earned } = progress(exercise);
+      note(exercise, {
+        share: Math.max(share, shareOf(checks)),
+        earned: { ...earned, [text]: shareOf(checks) },
+        graded: hasRun ? { text, passed } : undefined,
+      });
       return [handIn, ...shown];
     },
 
@@ -154,19 +175,20 @@ export const courseOf = ({ serviceManager: { contents } }, stored) => {
       if (isGradedQuiz(mine)) throw new Error("A graded quiz has no hints.");
       const exercise = exerciseOf(mine, path);
       const { graded } = progress(exercise);
-      const isGraded = graded?.text === hash(judgedText(mine.cells));
+      const isGraded = graded?.text === hashOf(mine.cells);
       return giveHints(exercise, isGraded ? withVerdict(stuck, exercise.checks, graded.passed) : stuck, false);
     },
 
     hintsGiven: async (name) => giveHints(find(name), { check: "", pointer: "", passed: [] }, true),
 
     async reset(path) {
-      const mine = await read(path),
-        backup = backupPath(path);
-      const fresh = await originalOf(mine, path);
-      await contents.save(backup, { type: "notebook", format: "json", content: mine });
-      await contents.save(path, { type: "notebook", format: "json", content: fresh });
-      return `${fresh.metadata.faultline?.exercise ?? path} was reset; the previous version is saved as ${backup}`;
+      const file = { path, type: "notebook", format: /** @type {const} */ ("json") },
+        mine = { ...file, content: await read(path), last_modified: new Date().toISOString() },
+        fresh = { ...file, content: await originalOf(mine.content, path) };
+      const backup = sameWriting(mine, fresh) ? "" : await (await started).backUp(mine);
+      clearAnswers(fresh);
+      await contents.save(path, fresh);
+      return backup;
     },
   };
 };

@@ -1,17 +1,15 @@
-// What the site publishes, and the student's points and hints.
+// What the site publishes.
 
 import { writingOf } from "../lab/documents.js";
 import { plainPageAmong } from "./plainpage.js";
 import { root } from "./root.js";
 
 /** @typedef {{title: string, lesson: string, path: string, points: number, verdict: string} & import("./progress.js").Hinted} Exercise */
-/** @typedef {{text: string, passed: string[]}} Graded a hash of the latest verdict's text, and the checks that it passed */
-/** @typedef {{share: number, graded?: Graded} & import("./progress.js").Asked} Progress the best share of the points, and the hints given */
 
 /** @param {string} path below the site's address */
 export const getJSON = async (path) => (await fetch(new URL(path, root))).json();
 
-/** @type {[{notebooks: {path: string, title: string}[], exercises: Exercise[], language: Content, version: string}, Manifest]} */
+/** @type {[{notebooks: import("../../host.js").Lesson[], exercises: Exercise[], language: Content, version: string}, Manifest]} */
 export const [course, manifest] = await Promise.all([getJSON("page/course.json"), getJSON("version.json")]);
 
 /** @type {(path: string, version?: Manifest) => boolean} */
@@ -39,28 +37,3 @@ export const isBlank = async (file) => {
   const content = await published(file.path).catch(() => undefined);
   return content !== undefined && writingOf(file) === writingOf({ path: file.path, format: "json", content });
 };
-
-const prefix = `faultline ${root.pathname} `; // of the keys in localStorage
-
-/** @type {(exercise: {name: string}) => Progress} */
-export const progress = ({ name }) => ({
-  share: 0,
-  hints: 0,
-  ...JSON.parse(localStorage.getItem(prefix + name) ?? "{}"),
-});
-
-/** @type {(exercise: {name: string}, change: Partial<Progress>) => void} */
-export const note = (exercise, change) =>
-  localStorage.setItem(prefix + exercise.name, JSON.stringify({ ...progress(exercise), ...change }));
-
-/**
- * Returns the progress by exercise, including exercises that the site no longer has.
- * @returns {Record<string, Progress>}
- */
-export const allProgress = () =>
-  Object.fromEntries(
-    Object.keys(localStorage)
-      .filter((key) => key.startsWith(prefix))
-      .map((key) => key.slice(prefix.length))
-      .map((name) => [name, progress({ name })]),
-  );

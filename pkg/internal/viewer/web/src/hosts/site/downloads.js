@@ -1,42 +1,33 @@
-// Downloads files, and remembers what was downloaded so that the page can say what was not.
+// Downloads files, and remembers which versions have left this browser or arrived in it. That history
+// tells what has not been downloaded, and which of two versions is the later one.
 
+import { hash } from "../../components/outdated/fingerprint.js";
 import { html } from "../../dom.js";
-import { decode, writingOf } from "../lab/documents.js";
+import { decode, versionOf } from "../lab/documents.js";
 import { isBlank } from "./course.js";
+import { store, storedUnder } from "./record.js";
 import { root } from "./root.js";
 
 /** @typedef {import("../lab/documents.js").Document} Document */
 
-const key = `faultline-downloaded ${root.pathname}`;
+/** @param {string} path */
+const keyOf = (path) => `faultline-history ${root.pathname} ${JSON.stringify(path)}`;
 
-/**
- * Returns the FNV-1a hash of what is written in a file. (crypto.subtle needs https.)
- * @param {Document} file
- */
-const fingerprint = (file) => {
-  const text = writingOf(file);
-  let hash = 0x811c9dc5;
-  for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
-  return hash;
-};
+/** @param {Document} file */
+export const fingerprint = (file) => hash(versionOf(file));
 
-/** @returns {Record<string, number>} fingerprints by path */
-const downloaded = () => JSON.parse(localStorage.getItem(key) ?? "{}");
+/** @type {(path: string) => string[]} Returns fingerprints. */
+export const historyOf = (path) => storedUnder(keyOf(path))[0]?.[1].split(" ") ?? [];
+
+/** @type {(path: string, fingerprints: string[]) => void} */
+export const addHistory = (path, fingerprints) =>
+  store(keyOf(path), [...new Set([...historyOf(path), ...fingerprints])].join(" "));
 
 /**
  * Records that the student has these versions outside the browser.
  * @param {Document[]} files
  */
-export const markDownloaded = (files) => {
-  try {
-    localStorage.setItem(
-      key,
-      JSON.stringify({ ...downloaded(), ...Object.fromEntries(files.map((file) => [file.path, fingerprint(file)])) }),
-    );
-  } catch {
-    // With a full storage, the files keep counting as not downloaded.
-  }
-};
+export const markDownloaded = (files) => files.forEach((file) => addHistory(file.path, [fingerprint(file)]));
 
 /** @type {(name: string, file: Pick<Document, "format" | "content">) => void} */
 export const download = (name, { format, content }) => {
@@ -46,7 +37,7 @@ export const download = (name, { format, content }) => {
   setTimeout(() => URL.revokeObjectURL(href), 600_000); // the browser may first ask where to save it
 };
 
-/** @type {Map<string, {print: number, blank: boolean}>} by path; saves fetching the originals again */
+/** @type {Map<string, {print: string, blank: boolean}>} by path; saves fetching the originals again */
 const compared = new Map();
 
 /**
@@ -54,13 +45,12 @@ const compared = new Map();
  * @param {import("./store.js").Store} store
  */
 export const countNotDownloaded = async (store) => {
-  const known = downloaded();
   let count = 0;
   for (const path of await store.paths()) {
     const file = await store.current(path);
     if (!file || file.type === "directory") continue;
     const print = fingerprint(file);
-    if (print === known[path]) continue;
+    if (historyOf(path).includes(print)) continue;
     if (compared.get(path)?.print !== print) compared.set(path, { print, blank: await isBlank(file) });
     if (!compared.get(path)?.blank) count++;
   }

@@ -20,6 +20,7 @@ import { fitNarrowScreens } from "./narrow.js";
 import { warnAfterStop } from "./notices.js";
 import { offerOffline, offlineStatus } from "./offlinestatus.js";
 import { leadToPlainPages } from "./onward.js";
+import { sharePracticeAnswers } from "./practice.js";
 import { preloadFirst } from "./session.js";
 import { Store } from "./store.js";
 import { watchOtherTabs } from "./tabs.js";
@@ -30,11 +31,15 @@ import { addWorkCommands } from "./workmenu.js";
 /** @import { JupyterFrontEnd, JupyterFrontEndPlugin, LabShell } from "@jupyterlab/application" */
 /** @import { BrowserStorageDrive } from "@jupyterlite/services" */
 
-/** @type {Store | undefined} the student's files, once the plugin has started */
-let files;
+export { betsOf } from "./recorded.js";
+
+/** @type {(store: Store) => void} */
+let start;
+/** @type {Promise<Store>} the student's files, once the plugin has started */
+const started = new Promise((resolve) => (start = resolve));
 
 /** @param {JupyterFrontEnd} app */
-export const siteCourse = (app) => courseOf(app, async (path) => files?.stored(path) ?? null);
+export const siteCourse = (app) => courseOf(app, started);
 
 // The lab's name for it, so that a notebook opens in both without a question.
 const spec = { name: "gonb", display_name: "Go (gonb)", language: "go", argv: [], resources: {} };
@@ -70,11 +75,13 @@ export const sitePlugin = async () => {
         const kernel = await client.getModel(id);
         return kernel instanceof Kernel ? kernel : undefined;
       };
-      const store = (files = new Store(app, drive));
+      const store = new Store(app, drive);
+      start(store);
       const work = addWorkCommands(store, { menu, palette, browsers });
       placeUploads(store, work.load);
       protectDocuments(store);
       watchOtherTabs(store);
+      sharePracticeAnswers(app);
       leadToPlainPages(store);
       offerCorrections(store, menu, palette);
       announceUpdates(() => store.saveOpen());

@@ -2,9 +2,11 @@
 // Every write goes through here, so that a full storage or a second tab loses nothing.
 
 import { backUpBeforeSave, inMemory, openContexts } from "../lab/conflicts.js";
-import { backupPath, backupPrefix, baseName, sameWriting } from "../lab/documents.js";
+import { backupFolder, backupPath, backupPrefix, baseName, inBackups, sameWriting } from "../lab/documents.js";
+import { backUp } from "./backups.js";
 import { notify } from "./notices.js";
 import { removeOfflineCopies } from "./offline.js";
+import { recorded, takeInBets, takeInStored } from "./recorded.js";
 import { noteOrigin, trustOwnNotebooks } from "./trust.js";
 
 /** @typedef {import("../lab/documents.js").Document} Document */
@@ -41,6 +43,14 @@ export class Store extends EventTarget {
         return this.#save(path, model);
       });
     trustOwnNotebooks(this.contents);
+    const get = this.contents.get.bind(this.contents),
+      isTakenIn = takeInStored(this).catch(reportError);
+    this.contents.get = async (path, options) => {
+      const [file] = await Promise.all([get(path, options), isTakenIn]);
+      takeInBets(file);
+      return recorded(file);
+    };
+    this.ready = isTakenIn.then(() => this.#gatherBackups()).catch(reportError);
     // Opening a notebook makes a checkpoint, and must work without one.
     drive.createCheckpoint = (path) =>
       createCheckpoint(path).catch((error) => {
@@ -98,6 +108,26 @@ export class Store extends EventTarget {
     this.dispatchEvent(new Event(full ? "full" : "change"));
   }
 
+  /** Moves the backups that earlier releases kept beside their notebooks. */
+  async #gatherBackups() {
+    for (const path of await this.paths()) {
+      if (inBackups(path) === path || (await this.stored(inBackups(path)))) continue;
+      if (!(await this.stored(backupFolder))) await this.#makeFolder(backupFolder);
+      await this.contents.rename(path, inBackups(path));
+    }
+  }
+
+  /** @param {string} path */
+  #makeFolder(path) {
+    return this.put({
+      path,
+      type: "directory",
+      format: "json",
+      content: null,
+      last_modified: new Date().toISOString(),
+    });
+  }
+
   /** Returns JupyterLite's table of files, in IndexedDB. The brackets reach a protected member and keep its type. */
   #table() {
     return this.#drive["storage"];
@@ -153,11 +183,26 @@ export class Store extends EventTarget {
     return [...new Set([...(await (await this.#table()).keys()), ...unsaved])].sort();
   }
 
-  /** Stores all open documents that have changes. */
-  async saveOpen() {
-    for (const context of this.contexts()) {
-      if (context.model.dirty) await context.save();
+  /** Returns all files and folders. If two tabs disagree about a file and neither can be saved, one becomes a backup. */
+  async all() {
+    await this.saveOpen().catch(() => {}); // the storage may be full
+    const files = [];
+    for (const path of await this.paths()) {
+      const file = await this.current(path),
+        otherTabs = await this.changedElsewhere(this.contextOf(path));
+      if (file) files.push(file);
+      if (file && otherTabs && !sameWriting(file, otherTabs)) files.push({ ...otherTabs, path: backupPath(path) });
     }
+    return files;
+  }
+
+  /** Saves an open document, or takes a newer version from the storage. @param {Context} context */
+  async settle(context) {
+    if (context.model.dirty || (await this.changedElsewhere(context))) await context.save();
+  }
+
+  async saveOpen() {
+    for (const context of this.contexts()) await this.settle(context);
   }
 
   /**
@@ -166,9 +211,8 @@ export class Store extends EventTarget {
    */
   async put({ path, type, format, content, last_modified }) {
     const folder = path.slice(0, Math.max(0, path.lastIndexOf("/")));
-    if (folder && !(await this.contents.get(folder, { content: false }).catch(() => null))) {
-      await this.put({ path: folder, type: "directory", format: "json", content: null, last_modified });
-    }
+    if (folder && !(await this.contents.get(folder, { content: false }).catch(() => null)))
+      await this.#makeFolder(folder);
     await this.#exclusively(path, async () => {
       noteOrigin(path);
       const saved = /** @type {Document} */ (
@@ -182,18 +226,9 @@ export class Store extends EventTarget {
     context.model.dirty = false;
   }
 
-  /**
-   * Keeps a version of a file beside it, unless a backup has it already. Returns the backup's path.
-   * @param {Document} file
-   */
-  async backUp(file) {
-    for (const path of await this.paths()) {
-      const backup = path.startsWith(backupPrefix(file.path)) && (await this.stored(path));
-      if (backup && sameWriting(backup, file)) return path;
-    }
-    const path = backupPath(file.path);
-    await this.put({ ...file, path });
-    return path;
+  /** @param {Document} file */
+  backUp(file) {
+    return backUp(this, file);
   }
 
   /**

@@ -7,6 +7,7 @@ import { baseName, carriesMore, exerciseIn, jsonOf, notebookOf, sameWriting } fr
 import { course, isBlank } from "./course.js";
 import { markDownloaded } from "./downloads.js";
 import { notify } from "./notices.js";
+import { takeIn } from "./recorded.js";
 
 /** @typedef {import("../lab/documents.js").Document} Document */
 /** @typedef {import("./store.js").Store} Store */
@@ -38,6 +39,7 @@ const placeFile = async (store, upload) => {
   if (here?.type === "directory") throw new Error(`${path} is a folder. Rename the file, and upload it again.`);
   if (here && !sameWriting(here, file) && (carriesMore(here, file) || !(await isBlank(here))))
     store.tellOfBackup(`The previous version of ${baseName(path)}`, await store.backUp(here));
+  takeIn(file);
   await store.put(file);
   markDownloaded([file]);
   if (path === exercise?.path) {

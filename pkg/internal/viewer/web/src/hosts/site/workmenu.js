@@ -1,11 +1,13 @@
 // The File menu's commands Save All My Work, Load My Work and Download.
 
-import { html } from "../../dom.js";
+import { Dialog, showDialog } from "@jupyterlab/apputils";
 import { contextIn, inMemory } from "../lab/conflicts.js";
 import { baseName, jsonOf } from "../lab/documents.js";
-import { checked, pack, unpack } from "./archive.js";
+import { loadWork, saveWork } from "./archive.js";
+import { chooseFiles } from "./chooser.js";
 import { download, markDownloaded } from "./downloads.js";
 import { attempt, dismiss, notify } from "./notices.js";
+import { recorded } from "./recorded.js";
 import { WorkStatus } from "./workstatus.js";
 
 /** @typedef {import("./store.js").Store} Store */
@@ -17,21 +19,10 @@ import { WorkStatus } from "./workstatus.js";
  * @property {import("@jupyterlab/filebrowser").IFileBrowserFactory} browsers the lists of files
  */
 
-/** Returns the local date and time, for a file name. */
-const timestamp = () =>
-  new Date(Date.now() - new Date().getTimezoneOffset() * 60_000)
-    .toISOString()
-    .slice(0, 16)
-    .replace("T", "-")
-    .replace(":", "");
-
-/** @param {(files: File[]) => Promise<void>} use */
-const chooseFiles = (use) => {
-  document.querySelector(".faultline-chooser")?.remove();
-  const input = html("input", { type: "file", hidden: true, multiple: true, class: "faultline-chooser" });
-  input.addEventListener("change", () => attempt(() => use([...(input.files ?? [])])));
-  document.body.append(input);
-  input.click();
+/** @type {import("./archive.js").Ask} */
+const ask = async ({ title, body, mine, theirs }) => {
+  const buttons = [Dialog.cancelButton({ label: mine }), Dialog.okButton({ label: theirs })];
+  return (await showDialog({ title, body, buttons, defaultButton: 0 })).button.accept;
 };
 
 /**
@@ -41,26 +32,31 @@ const chooseFiles = (use) => {
 const downloadFromMemory = (store, browsers, done) => {
   const { commands, shell } = store.app,
     execute = commands.execute.bind(commands);
-  /** @type {(name: string, file: import("../lab/documents.js").Document) => void} */
-  const give = (name, file) => {
-    download(name, file);
-    markDownloaded([file]);
+  /** @type {(name: string, path: string) => Promise<void>} */
+  const give = async (name, path) => {
+    const context = store.contextOf(path);
+    try {
+      if (context) await store.settle(context);
+    } catch (error) {
+      // The student has seen that another tab has other text, and has not chosen between them.
+      if (Object(error).name === "ModalCancelError" && !store.full) return;
+    }
+    const file = context
+      ? inMemory(context)
+      : ((await store.stored(path)) ?? /** @type {any} */ (await store.contents.get(path, { content: true })));
+    download(name, recorded(file));
+    markDownloaded([recorded(file)]);
     done();
   };
   /** @type {Record<string, () => Promise<void>>} */
   const replacements = {
     "docmanager:download": async () => {
       const context = contextIn(shell.currentWidget);
-      if (context) give(context.path.replaceAll("/", "_"), inMemory(context));
+      if (context) await give(context.path.replaceAll("/", "_"), context.path);
     },
     "filebrowser:download": async () => {
-      for (const { path, type } of [...(browsers.tracker.currentWidget?.selectedItems() ?? [])]) {
-        if (type !== "directory")
-          give(
-            baseName(path),
-            (await store.current(path)) ?? /** @type {any} */ (await store.contents.get(path, { content: true })),
-          );
-      }
+      for (const { path, type } of [...(browsers.tracker.currentWidget?.selectedItems() ?? [])])
+        if (type !== "directory") await give(baseName(path), path);
     },
   };
   commands.execute = (id, args) => (Object.hasOwn(replacements, id) ? attempt(replacements[id]) : execute(id, args));
@@ -73,34 +69,21 @@ const downloadFromMemory = (store, browsers, done) => {
  */
 export const addWorkCommands = (store, { menu, palette, browsers }) => {
   const save = async () => {
-    const archive = await pack(store),
-      name = `faultline-work-${timestamp()}.json`;
-    download(name, { format: "json", content: archive });
-    markDownloaded(archive.files);
+    notify("work", await saveWork(store));
     status.update();
-    notify(
-      "work",
-      `Your notebooks, points and hints are being downloaded as ${name}. File → Load My Work restores them in any browser.`,
-    );
   };
   /** @type {(value: unknown, name: string) => Promise<void>} */
   const load = async (value, name) => {
     dismiss("error");
-    const archive = checked(value, name),
-      report = await unpack(store, archive);
-    markDownloaded(archive.files);
+    notify("loaded", await loadWork(store, value, name, ask));
     status.update();
-    notify("loaded", report);
   };
-  const choose = () =>
-    chooseFiles(async (files) => {
-      for (const file of files) {
-        const content = await file.text(),
-          value = jsonOf({ path: file.name, format: "text", content });
-        if (value?.cells) throw new Error(`${file.name} is a single notebook. Drag it into the list of files instead.`);
-        await load(value, file.name);
-      }
-    });
+  /** @param {File[]} files */
+  const loadAll = async (files) => {
+    for (const file of files)
+      await load(jsonOf({ path: file.name, format: "text", content: await file.text() }), file.name);
+  };
+  const choose = () => chooseFiles((files) => attempt(() => loadAll(files)));
   const status = new WorkStatus(store, { "Save all my work": save }, { "Load my work": choose });
 
   const items = [

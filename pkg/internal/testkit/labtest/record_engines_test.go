@@ -1,0 +1,46 @@
+//go:build browser && (firefox || webkit)
+
+package labtest
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+)
+
+// keepsOneRecord bets on the plain page that is open, loads a file on the root page, and finds both in the lab.
+func (d *webDriver) keepsOneRecord() {
+	const written = "Written elsewhere ✓"
+	visit := func(page string) {
+		d.must("Navigate", map[string]any{"url": d.await(`location.origin`).(string) + coursePath + page})
+	}
+	for number := range 2 {
+		d.await(`(` + pageBet(number) + `.scrollIntoView({ behavior: "instant", block: "center" }), true)`)
+		d.click(pageBet(number) + `.querySelector("button")`)
+	}
+	d.await(`document.body.innerText.includes("You have placed all bets.")`)
+	visit("")
+	d.await(twoBetsLink + `.matches(".done")`)
+
+	n := committed(d.t, clockExercise)
+	n.Cells[0].Source = written
+	content, err := n.Bytes()
+	path := filepath.Join(d.t.TempDir(), "work.json")
+	if err == nil {
+		err = os.WriteFile(path, fmt.Appendf(nil, `{"faultline_work": 1, "progress": {}, "files": [{"path": %q, "type": "notebook",
+			"format": "json", "last_modified": "2026-10-01T10:00:00Z", "content": %s}]}`, clockExercise, content), 0o644)
+	}
+	if err != nil {
+		d.t.Fatal(err)
+	}
+	// The system's dialog for files would stay open, so the click only makes the input.
+	d.await(`(HTMLInputElement.prototype.click = () => {}, ` + pageButton("Load My Work") + `.click(), true)`)
+	d.await(`(document.querySelector(".faultline-chooser").hidden = false, true)`)
+	d.send(`document.querySelector(".faultline-chooser")`, path)
+	d.await(`document.body.innerText.includes("Loaded 1 file")`)
+
+	visit("lab/index.html?path=" + clockExercise)
+	d.await(script(fmt.Sprintf(`panel.context.isReady && panel.content.model.toString().includes(%q)`, written)))
+	d.click(`document.querySelector(".jp-Toolbar .faultline-home")`)
+	d.await(`document.querySelector(".faultline-home-page").innerText.includes("✓ 06 ")`)
+}
