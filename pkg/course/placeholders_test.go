@@ -1,6 +1,7 @@
 package course
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"os"
@@ -26,6 +27,8 @@ const beginSolution = "// BEGIN SOLUTION\n"
 
 var receiver = regexp.MustCompile(`^func \(\w* ?\*?(\w+)\)`)
 
+var sectionHeading = regexp.MustCompile(`(?m)^## (?:Step (\d+))?`)
+
 func solutionOf(t *testing.T, e *exercise.Exercise) *notebook.Notebook {
 	n, err := notebook.Read(filepath.Join(rootOf(t), "solutions", e.Name+".ipynb"))
 	if err != nil {
@@ -49,8 +52,14 @@ func TestStepsAreCurrent(t *testing.T) {
 		if !*update && e.Added == "" && steps.Of(e.Name) == nil {
 			continue // an exercise that was added to a clone need not be in the table
 		}
-		functions, unnamed := "", e.Names()
-		for _, c := range solutionOf(t, e).CodeCells() {
+		functions, number, unnamed := "", "0", e.Names()
+		for _, c := range solutionOf(t, e).Cells {
+			if c.Type != notebook.Code {
+				for _, heading := range sectionHeading.FindAllStringSubmatch(c.Source, -1) {
+					number = cmp.Or(heading[1], "0")
+				}
+				continue
+			}
 			for _, f := range function.FindAllString(c.Source, -1) {
 				if strings.Contains(f, beginSolution) {
 					functions += " " + nameInSteps(e, f)
@@ -65,7 +74,7 @@ func TestStepsAreCurrent(t *testing.T) {
 				checks = slices.Clone(unnamed)
 			}
 			unnamed = slices.DeleteFunc(unnamed, func(name string) bool { return slices.Contains(checks, name) })
-			fmt.Fprintf(&table, "%s: %s:%s\n", e.Name, strings.Join(checks, " "), functions)
+			fmt.Fprintf(&table, "%s: %s:%s: %s\n", e.Name, strings.Join(checks, " "), functions, number)
 			functions = ""
 		}
 		if len(unnamed) > 0 {

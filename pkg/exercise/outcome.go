@@ -6,7 +6,9 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/check"
+	"github.com/faultline-go/faultline/pkg/internal/library/steps"
 	"github.com/faultline-go/faultline/pkg/internal/text/wording"
+	card "github.com/faultline-go/faultline/pkg/internal/viewer/live"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -19,6 +21,8 @@ type Outcome struct {
 	Message string
 	// Expected is the demand that was broken, in one sentence. Empty: the check's Expect.
 	Expected string
+	// ExpectedSince names the first check that makes this demand. Empty: this check.
+	ExpectedSince string
 	// Hint names the mistake that shows like this, where the run tells. Empty:
 	// the exercise's Mistakes decide.
 	Hint string
@@ -98,9 +102,23 @@ func (c Check) failed(s Submission, o Options, seed uint64, seen Outcome) check.
 		failWithoutRun(&result, outcome.Message, expected)
 	} else {
 		placeholders := again.reachedPlaceholders(outcome, s.Nodes, o.Steps, c.Name)
-		result.Fail(outcome.Message+again.lostWrite(c, s, seed, outcome)+placeholders, expected)
+		lost := again.lostWrite(c, s, seed, outcome)
+		result.Fail(outcome.Message+lost+placeholders, expected)
+		if lost == "" && placeholders == "" { // either is a better lead than the rule's step
+			result.Message += earlierStep(o.Steps, outcome.ExpectedSince, c.Name)
+		}
 	}
 	return result
+}
+
+// earlierStep returns a remark, after a space, if the first check that makes a demand belongs
+// to an earlier step than the failed check. Otherwise, it returns "".
+func earlierStep(all steps.List, first, failed string) string {
+	stated := all.NumberOf(first)
+	if stated == 0 || stated == all.NumberOf(failed) || all.OfCheck(first) > all.OfCheck(failed) {
+		return ""
+	}
+	return fmt.Sprintf(" %s%d, and still applies.", card.EarlierRule, stated)
 }
 
 // failWithoutRun is Fail for a check that only calls functions. Its seed chooses the

@@ -75,7 +75,7 @@ func (v Verdict) card() Output {
 	data := live.Verdict{Checks: []live.Check{}}
 	if v.Problem == "" {
 		for _, c := range v.Results {
-			pointer := live.PointerIn(c.Hint)
+			pointer := cmp.Or(live.PointerIn(c.Hint), pointerToRule(c))
 			if c.Message == live.CompileFirst {
 				pointer = live.CompileFirst
 			}
@@ -84,6 +84,22 @@ func (v Verdict) card() Output {
 	}
 	encoded, _ := json.Marshal(data) // its fields cannot fail
 	return Output{protocol.MIMETextHTML: earlierPart.ReplaceAllString(v.HTML(), `$1<a href="$2">$2</a>`), protocol.MIMETextPlain: v.text(), live.VerdictMIME: string(encoded)}
+}
+
+// remarkOn returns what the message of a failed check adds after what was expected, or "".
+func remarkOn(c check.Result) string {
+	_, remark, _ := strings.Cut(c.Message, wording.Expected+" "+c.Expected+" ")
+	return remark
+}
+
+// pointerToRule returns the first hint for a check that has broken an earlier step's rule, or "".
+func pointerToRule(c check.Result) string {
+	remark := remarkOn(c)
+	if !strings.HasPrefix(remark, live.EarlierRule) {
+		return ""
+	}
+	return remark + " " + c.Expected + " Read that step again. Then look at its code, and at all that you have " +
+		"written since: which lines could break this rule, and which case is not handled yet?"
 }
 
 // earlierPart finds the notebook to which a hint of the project leads. In a notebook, its name becomes a link.
@@ -283,6 +299,10 @@ func messageHTML(c check.Result, earlier []check.Result) string {
 		shown = "It fails in the same way as " + html.EscapeString(earlier[i].Name) + "."
 	} else if first := caption(c); !strings.Contains(first, "`") { // quoted code may contain a full stop
 		shown = "<b>" + html.EscapeString(first) + "</b>" + withCode(c.Happened[len(first):])
+	}
+	if remark := remarkOn(c); remark != "" {
+		shown += " " + html.EscapeString(remark)
+		details = strings.TrimSuffix(details, " "+remark)
 	}
 	return shown + `<details><summary style="cursor:pointer">About this check</summary>` + html.EscapeString(details) + "</details>"
 }

@@ -77,7 +77,7 @@ func (d *Dialogue) Reacts(to string, with ...any) {
 	said := d.Said()
 	for _, want := range with {
 		if p := d.missing(want, said, to, began); p != nil {
-			p.expected = d.demandFor(want)
+			p.broken = d.ruleFor(want)
 			d.Report(p)
 		}
 	}

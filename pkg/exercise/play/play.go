@@ -30,7 +30,7 @@ type Problem struct {
 	Kind, Message string          // Kind is the Symptom of exercise.Outcome
 	Cause         *exercise.Cause // see Blame
 
-	expected string // what the broken rule says, if a rule has found the problem
+	broken Rule // the zero value, unless a rule has found the problem
 }
 
 // Wrong makes a problem; the message is one sentence, followed by any values that differ.
@@ -87,5 +87,6 @@ func (r Repertoire) perform(i int, rules []Rule, seed uint64, nodes exercise.Nod
 	if p == nil {
 		return exercise.Outcome{Passed: true}
 	}
-	return exercise.Outcome{Message: p.Message, Expected: p.expected, Symptom: p.Kind, At: p.At, Cause: p.Cause, Trace: exercise.Before(s.Trace(), p.At)}
+	return exercise.Outcome{Message: p.Message, Expected: p.broken.Says, ExpectedSince: p.broken.From,
+		Symptom: p.Kind, At: p.At, Cause: p.Cause, Trace: exercise.Before(s.Trace(), p.At)}
 }

@@ -59,7 +59,7 @@ func (s *Stage) ApplyRules() {
 			continue
 		}
 		if p := rule.Watch(s); p != nil && (s.Problem == nil || p.At < s.Problem.At) {
-			p.expected = rule.Says
+			p.broken = rule
 			s.Problem = p
 		}
 	}
@@ -75,14 +75,14 @@ type progress struct {
 	checksum uint64
 }
 
-// demandFor returns what the check's rule for a due reaction says, or "" if there is none.
-func (s *Stage) demandFor(reaction any) string {
+// ruleFor returns the check's rule for a due reaction, or the zero value if there is none.
+func (s *Stage) ruleFor(reaction any) Rule {
 	for _, rule := range s.rules {
 		if reflect.TypeOf(rule.Due) == reflect.TypeOf(reaction) {
-			return rule.Says
+			return rule
 		}
 	}
-	return ""
+	return Rule{}
 }
 
 // Passed applies the rules to a run that is over, and reports whether another run may follow.

@@ -2,10 +2,12 @@ package play
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/library/steps"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -46,6 +48,27 @@ func TestRulesApplyFromTheirStepUntilTheyAreReplaced(t *testing.T) {
 	}
 	if want := []string{"", "Outputs are below 2.", "Outputs are below 2.", "", "Outputs are below 9."}; !slices.Equal(got, want) {
 		t.Errorf("the checks expected %q, want %q", got, want)
+	}
+}
+
+func TestAFailureNamesTheEarlierStepThatStatesItsRule(t *testing.T) {
+	scene := func(s *Stage) *Problem {
+		s.Talk("Echo", &Cast{})
+		s.Run(time.Second)
+		return nil
+	}
+	broken := func(s *Stage) *Problem { return Wrong(s.Now(), "", "it failed.") }
+	r := Repertoire{Config: sim.Config{Nodes: 2}, Runs: 1,
+		Scenarios: []Scenario{{Name: "a", Play: scene}, {Name: "b", Play: scene}, {Name: "c", Play: scene}},
+		Rules:     []Rule{{From: "a", Says: "It holds.", Watch: broken}}}
+	o := exercise.Options{Steps: steps.List{
+		{Checks: []string{"a"}, Number: 2}, {Checks: []string{"b"}, Number: 2}, {Checks: []string{"c"}, Number: 3},
+	}}
+	for i, want := range []string{"It holds.", "It holds.", "It holds. The broken rule comes from step 2, and still applies."} {
+		got := r.Checks()[i].Judge(exercise.Submission{Nodes: nodes}, o)
+		if !strings.HasSuffix(got.Message, want) || got.Happened != "It failed." {
+			t.Errorf("%s says %q", got.Name, got.Message)
+		}
 	}
 }
 

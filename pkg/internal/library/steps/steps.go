@@ -5,10 +5,11 @@ package steps
 import (
 	_ "embed"
 	"slices"
+	"strconv"
 	"strings"
 )
 
-// table has a line for each check cell: its exercise, its checks, and the functions of its Step.
+// table has a line for each check cell: its exercise, its checks, and the functions and number of its Step.
 //
 //go:embed steps.txt
 var table string
@@ -18,6 +19,8 @@ type Step struct {
 	Checks []string
 	// Functions have the form "Server.vote" if they are methods of a role, and else "vote".
 	Functions []string
+	// Number is that of the heading "Step N" above the cell, or 0. Several cells may share it.
+	Number int
 }
 
 // List holds the steps of an exercise, in order.
@@ -31,8 +34,10 @@ func Add(lines string) { table += lines }
 func Of(exercise string) (list List) {
 	for line := range strings.Lines(table) {
 		if rest, ok := strings.CutPrefix(line, exercise+":"); ok {
-			checks, functions, _ := strings.Cut(rest, ":")
-			list = append(list, Step{strings.Fields(checks), strings.Fields(functions)})
+			checks, rest, _ := strings.Cut(rest, ":")
+			functions, heading, _ := strings.Cut(rest, ":")
+			number, _ := strconv.Atoi(strings.TrimSpace(heading)) // a line may have none
+			list = append(list, Step{strings.Fields(checks), strings.Fields(functions), number})
 		}
 	}
 	return list
@@ -41,6 +46,14 @@ func Of(exercise string) (list List) {
 // OfCheck returns the index of the step that runs a check, or -1.
 func (l List) OfCheck(name string) int {
 	return slices.IndexFunc(l, func(s Step) bool { return slices.Contains(s.Checks, name) })
+}
+
+// NumberOf returns the Number of the step that runs a check, or 0.
+func (l List) NumberOf(check string) int {
+	if i := l.OfCheck(check); i >= 0 {
+		return l[i].Number
+	}
+	return 0
 }
 
 // OfFunction returns the index of the step that asks for a function which a role has called, or -1.

@@ -20,7 +20,8 @@ type Check struct {
 	Name   string `json:"name"`
 	Points int    `json:"points"` // what it is worth
 	Passed bool   `json:"passed"`
-	// Pointer replaces the check's hint if the cause lies in an earlier part of the project, or in code that does not compile.
+	// Pointer comes before the check's hints if the cause lies in an earlier part of the project or
+	// in code that does not compile, or if an earlier step states the broken rule.
 	Pointer string `json:"pointer,omitempty"`
 }
 
@@ -34,6 +35,10 @@ func PointerIn(hint string) string {
 	}
 	return ""
 }
+
+// EarlierRule begins the remark that ends a check's message if an earlier step states the broken rule.
+// The number of that step follows.
+const EarlierRule = "The broken rule comes from step "
 
 // Stubbed is a variable of the environment. A check's program sets it if stubs have replaced
 // functions that do not compile, so that its card does not describe the failure of a stub.
