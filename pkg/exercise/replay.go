@@ -86,6 +86,9 @@ func (p *replay) run(c Check, s Submission, seed uint64) Outcome {
 		nodes[role] = func() sim.Node {
 			if node := fresh(); node != nil {
 				p.watchPlaceholders(node, role)
+				if n, ok := unwrapped(node).(namer); ok {
+					n.UseNames(p.nameOf)
+				}
 				return announced{node, p}
 			}
 			return nil
@@ -93,6 +96,20 @@ func (p *replay) run(c Check, s Submission, seed uint64) Outcome {
 	}
 	s.Nodes = nodes
 	return c.run(s, seed, true)
+}
+
+// namer is a node that words its own failures, as the sandbox's proxy does.
+type namer interface {
+	// UseNames tells the node how to find the name that a process has in the diagram.
+	UseNames(name func(sim.ID) string)
+}
+
+// nameOf returns the name of a process in the latest trial.
+func (p *replay) nameOf(id sim.ID) string {
+	if len(p.trials) == 0 { // the check has made a world of its own
+		return fmt.Sprintf("node %d", id)
+	}
+	return p.trials[len(p.trials)-1].World.Trace().Name(id)
 }
 
 // join adds a trial that has not begun.

@@ -93,6 +93,15 @@ func TestNonsense(t *testing.T) {
 	}
 }
 
+func TestOnlyAHugelyNegativeTimerGetsTheHintOnOverflow(t *testing.T) {
+	for after, want := range map[time.Duration]string{-time.Second: "", -1306346*time.Hour - 1: overflowHint} {
+		report := try(node{start: func(env sim.Env) { env.SetTimer("x", after) }})
+		if got := report.Results[0].Hint; got != want {
+			t.Errorf("%v gets the hint %q, want %q", after, got, want)
+		}
+	}
+}
+
 func TestNodeThatNeverReturns(t *testing.T) {
 	stop := make(chan struct{})
 	defer close(stop)

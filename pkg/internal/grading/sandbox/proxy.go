@@ -23,7 +23,14 @@ type proxy struct {
 	disk    *written
 	packed  []byte
 	report  func(calls []string) // nil unless a failed run is repeated
+	name    func(sim.ID) string  // nil unless a failed run is repeated
 }
+
+// UseNames makes the proxy call processes what the diagram calls them when it reports a misuse of Env.
+func (p *proxy) UseNames(name func(sim.ID) string) { p.name = name }
+
+// numbered names a process whose name in the diagram is unknown.
+func numbered(id sim.ID) string { return fmt.Sprintf("node %d", id) }
 
 // OnPlaceholder makes the proxy report the calls that lead to each placeholder that the guest reaches.
 func (p *proxy) OnPlaceholder(report func(calls []string)) { p.report = report }
@@ -36,7 +43,9 @@ type happening struct {
 }
 
 // String goes on after "while".
-func (h happening) String() string {
+func (h happening) String() string { return h.describe(numbered) }
+
+func (h happening) describe(name func(sim.ID) string) string {
 	switch h.kind {
 	case guest.EventStart:
 		return "handling Start"
@@ -48,7 +57,7 @@ func (h happening) String() string {
 		if h.from == sim.Outside {
 			return fmt.Sprintf("handling a request (%s)", h.what)
 		}
-		return fmt.Sprintf("handling a message (%s) from node %d", h.what, h.from)
+		return fmt.Sprintf("handling a message (%s) from %s", h.what, name(h.from))
 	}
 	return "being set up"
 }
@@ -183,7 +192,11 @@ func (p *proxy) fail(env sim.Env, h happening, what, hint string) {
 // misused is fail for a text that ends with advice, and must therefore end the sentence.
 func (p *proxy) misused(env sim.Env, h happening, what string) {
 	p.dead = true
-	panic(exercise.Failure{Message: fmt.Sprintf("while %v, node %d (%s) %s.", h, env.ID(), p.role, what)})
+	name := numbered
+	if p.name != nil {
+		name = p.name
+	}
+	panic(exercise.Failure{Message: fmt.Sprintf("while %s, %s (%s) %s.", h.describe(name), name(env.ID()), p.role, what)})
 }
 
 // left ends the run after the guest has gone.
