@@ -41,8 +41,10 @@ func (n *Notebook) GradedFor(names ...string) []GradedCell {
 		} else if units := declaredIn(c.Source); len(units) > 0 {
 			number++
 			c.Number = number
-			note := fmt.Sprintf("The cell with `%s` is no longer a code cell; it is graded as one anyway, as cell [%d].", units[0].title(), number)
-			texts = append(texts, GradedCell{c, note})
+			const note = "The cell with `%s` is no longer a code cell, but it is graded as one anyway. " +
+				"To turn it back into code, click it, press Esc, and then press Y. " +
+				"It shows no number, so error messages call it cell [%d]."
+			texts = append(texts, GradedCell{c, fmt.Sprintf(note, units[0].title(), number)})
 		}
 	}
 	emptyUnsolvedCopies(code)

@@ -32,7 +32,7 @@ func TestSlipsAreNamedWithTheirRemedy(t *testing.T) {
 		says       string
 	}{
 		{"a heading", "server", func(c *notebook.Cell) { c.Type, c.Source = notebook.Markdown, "# "+c.Source },
-			100, "The cell with `Server.Receive` is no longer a code cell"},
+			100, "The cell with `Server.Receive` is no longer a code cell, but it is graded as one anyway. To turn it back into code"},
 		{"a stub below the answer", "server", func(c *notebook.Cell) { c.Source += stub },
 			100, "`Server.Receive` is declared twice in code cell 3 from the top. The checks use the first version"},
 		{"a second place in a complaint", "server", func(c *notebook.Cell) { c.Source += "\nfunc init() {\nagain: for { continue again }\nagain: for {}\n}" },
