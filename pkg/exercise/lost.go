@@ -17,10 +17,11 @@ import (
 // the submission, after a space. Correct code also loses writes, so it repeats the run with one
 // process's disk losing nothing. If the failure remains for each process, the sentence is empty.
 // Otherwise, it describes the latest crash from which that disk must lose nothing.
-func (p *replay) lostWrite(c Check, s Submission, seed uint64, o Outcome) string {
+// The remark is that of sentFirst.
+func (p *replay) lostWrite(c Check, s Submission, seed uint64, o Outcome) (sentence, remark string) {
 	trial := p.failedTrial(o)
 	if trial < 0 {
-		return ""
+		return "", ""
 	}
 	remains := func(loss lines.Loss) bool {
 		spared := sparing(trial, loss)
@@ -37,7 +38,29 @@ func (p *replay) lostWrite(c Check, s Submission, seed uint64, o Outcome) string
 			continue
 		}
 		loss := losses[sort.Search(len(losses)-1, func(i int) bool { return remains(losses[i+1]) })]
-		return fmt.Sprintf(" When %s crashed at %v, it %s.", o.Trace.Names[id], loss.At.Round(time.Microsecond), describeLoss(loss))
+		sentence = fmt.Sprintf(" When %s crashed at %v, it %s.", o.Trace.Names[id], loss.At.Round(time.Microsecond), describeLoss(loss))
+		return sentence, sentFirst(p.trials[trial].World.Trace(), loss)
+	}
+	return "", ""
+}
+
+// sentFirst returns a remark on the order of saving and sending, after a space, if the process
+// sent a message before it wrote anything in the event of its crash. Otherwise, it returns "".
+func sentFirst(trace *sim.Trace, loss lines.Loss) string {
+	id := sim.ID(loss.Process)
+	crash := slices.IndexFunc(trace.Events, func(e sim.Event) bool {
+		return e.Kind == sim.EventCrash && e.Node == id && e.At == loss.At
+	})
+	for _, e := range trace.Events[:max(crash, 0)] {
+		switch {
+		case e.Node != id || e.Step != trace.Events[crash].Step:
+		case e.Kind == sim.EventWrite:
+			return ""
+		case e.Kind == sim.EventSend:
+			const remark = " %s had already sent a message when it crashed. Check the order: " +
+				"a crash can come between any two actions, so save and sync before you send."
+			return fmt.Sprintf(remark, trace.Name(id))
+		}
 	}
 	return ""
 }

@@ -1,6 +1,7 @@
 package exercise_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -90,5 +91,45 @@ func TestTheProcessAtFaultIsTheFirstSuspect(t *testing.T) {
 	got := c.Judge(exercise.Submission{Nodes: nodes}, exercise.Options{}).Happened
 	if want := `It failed. When n1 crashed at 10ms, it lost a write to "a" that was not yet synced.`; got != want {
 		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+// announcer saves a number and tells process 1 about it.
+type announcer struct {
+	exercise.Idle
+	sendsFirst bool
+}
+
+func (a announcer) Receive(env sim.Env, from sim.ID, message any) {
+	if from != sim.Outside {
+		return
+	}
+	if a.sendsFirst {
+		env.Send(1, message)
+	}
+	env.Disk().Put("a", 1)
+	env.Disk().Sync()
+	env.Send(1, message)
+}
+
+func TestALostWriteAfterASendPointsToTheirOrder(t *testing.T) {
+	crashes := func(s *play.Stage) *play.Problem {
+		s.Open(nil, func(sim.ID) string { return "Announcer" })
+		s.Run(time.Millisecond)
+		s.Apply(sim.Fault{Kind: sim.FaultCrash, Effects: 1, Kept: new(0)})
+		s.Request(0, add{1})
+		s.Run(9 * time.Millisecond)
+		if s.Disk(0).Get("a", new(int)) {
+			return nil
+		}
+		return play.Wrong(s.Now(), "damaged", "It failed.")
+	}
+	c := play.Repertoire{Config: sim.Config{Nodes: 2}, Runs: 1, Scenarios: []play.Scenario{{Play: crashes}}}.Checks()[0]
+	for _, sendsFirst := range []bool{false, true} {
+		nodes := exercise.Nodes{"Announcer": func() sim.Node { return announcer{sendsFirst: sendsFirst} }}
+		got := c.Judge(exercise.Submission{Nodes: nodes}, exercise.Options{}).Message
+		if !strings.Contains(got, "lost a write") || strings.Contains(got, "before you send") != sendsFirst {
+			t.Errorf("sendsFirst is %v, and the message is %q", sendsFirst, got)
+		}
 	}
 }

@@ -102,11 +102,12 @@ func (c Check) failed(s Submission, o Options, seed uint64, seen Outcome) check.
 		failWithoutRun(&result, outcome.Message, expected)
 	} else {
 		placeholders := again.reachedPlaceholders(outcome, s.Nodes, o.Steps, c.Name)
-		lost := again.lostWrite(c, s, seed, outcome)
+		lost, remark := again.lostWrite(c, s, seed, outcome)
 		result.Fail(outcome.Message+lost+placeholders, expected)
 		if lost == "" && placeholders == "" { // either is a better lead than the rule's step
-			result.Message += earlierStep(o.Steps, outcome.ExpectedSince, c.Name)
+			remark = earlierStep(o.Steps, outcome.ExpectedSince, c.Name)
 		}
+		result.Message += remark
 	}
 	return result
 }
