@@ -132,7 +132,7 @@ func (b *books) unsaved(client sim.ID) *play.Problem {
 
 // stalled finds where a client's deposits stopped making progress.
 func (b *books) stalled(client sim.ID) *play.Problem {
-	name, waiting, reported := nameOf(b.Stage, client), 0, map[uint64]bool{}
+	name, given, done, reported := nameOf(b.Stage, client), 0, 0, map[uint64]bool{}
 	var last sim.Event // the client's latest send or output
 	for _, e := range b.Events() {
 		request, isRequest := e.Value.(Request)
@@ -144,16 +144,16 @@ func (b *books) stalled(client sim.ID) *play.Problem {
 			}
 		case e.Node != client:
 		case arrives && e.Peer == sim.Outside:
-			waiting++
+			given++
 		case arrives && isReply && !reported[reply.Number]:
 			if b.during(e, sim.EventOutput).Kind == 0 {
 				return wrongAt(e, "", "%s received the reply to request %d, but did not output Done.", name, reply.Number)
 			}
 			reported[reply.Number] = true
-		case e.Kind == sim.EventStart && waiting > 0 && b.during(e, sim.EventSend).Kind == 0:
+		case e.Kind == sim.EventStart && done < given && b.during(e, sim.EventSend).Kind == 0:
 			return wrongAt(e, "", "%s restarted with an unfinished deposit, but did not send its request.", name)
 		case e.Kind == sim.EventOutput:
-			waiting, last = waiting-1, e
+			done, last = done+1, e
 		case e.Kind == sim.EventSend:
 			last = e
 		}
@@ -163,8 +163,8 @@ func (b *books) stalled(client sim.ID) *play.Problem {
 		p := play.Wrong(max(last.At, timer.At), "", "%s got no reply to request %d, but stopped sending it.", name, r.Number)
 		return p.Blame(client, max(last.Step, timer.Step))
 	}
-	if last.Kind == sim.EventOutput && waiting > 0 {
-		return wrongAt(last, "", "%s finished one deposit, and never sent another request, although not all deposits were done.", name)
+	if last.Kind == sim.EventOutput && done < given {
+		return wrongAt(last, "", "%s was given %d deposits, but finished only %d, and then never sent another request.", name, given, done)
 	}
 	return nil
 }
