@@ -3,6 +3,7 @@ package course
 import (
 	"encoding/json"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -92,6 +93,16 @@ return expected`)
 		if got := expected[list[i].name][c.check]; !strings.Contains(got, c.demand) {
 			t.Errorf("%s: %s expects %q, want %q", list[i].name, c.check, got, c.demand)
 		}
+	}
+}
+
+func TestAStalledClientIsToldHowManyDepositsItHasFinished(t *testing.T) {
+	sample.Slow(t)
+	list := []submitted{recordedVersion(t, "03a", "queue-of-64")}
+	const judge = `return e.Judge(s, exercise.Options{Only: []string{"copies"}}).Results[0].Message`
+	got := runNatively[string](t, list, judge)[list[0].name]
+	if !regexp.MustCompile(`was given \d+ deposits, but finished only \d+, .* comes from step 1,`).MatchString(got) {
+		t.Errorf("the message is %q", got)
 	}
 }
 
