@@ -53,6 +53,13 @@ func (l *Lab) tap(element string) {
 	l.hands().Tap(element)
 }
 
+func (l *Lab) dismissNotices() {
+	l.t.Helper()
+	for within(l, time.Minute, "look for a notice", chromedp.Evaluate[bool](`Boolean(document.querySelector(".faultline-notices button"))`)) {
+		l.answer("Dismiss")
+	}
+}
+
 // showHome presses Home in the toolbar of the notebook that is in front.
 func (l *Lab) showHome() {
 	l.t.Helper()
@@ -84,11 +91,12 @@ func TestSiteRecordMovesBetweenPagesAndLabs(t *testing.T) {
 	t.Log("The laptop has skipped the second bet. Home follows the load, and the phone's guess stays.")
 	page := laptop.arrive(twoBets)
 	page.skipBet(1)
+	laptop.workStatusSays("Progress not downloaded")
 	laptop.showHome()
 	laptop.homeSays("1 of 2 bets")
 	laptop.loadWork(fromPhone)
 	laptop.notice("Loaded your bets")
-	laptop.answer("Dismiss")
+	laptop.dismissNotices()
 	other := laptop.newTab()
 	other.browse(twoBetsPage)
 	other.until(time.Minute, "see the phone's guess", pageBet(1)+`?.matches("[data-won]")`)

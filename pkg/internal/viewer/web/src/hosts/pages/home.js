@@ -30,8 +30,12 @@ const takeInventory = () => ({
 });
 
 /** @param {Lesson} step */
-const addressToContinue = (step) =>
-  listing.addresses[step.path] + (cellToContinue(step) && `#cell-${cellToContinue(step)}`);
+const addressToContinue = (step) => {
+  const address = listing.addresses[step.path],
+    cell = encodeURIComponent(cellToContinue(step));
+  if (!cell) return address;
+  return address.includes("?") ? `${address}&cell=${cell}` : `${address}#cell-${cell}`; // a site may have only the lab
+};
 
 /** @type {(path: string, isTicked: boolean, bets?: string) => void} */
 const mark = (path, isTicked, bets = "") => {

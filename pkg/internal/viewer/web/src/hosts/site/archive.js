@@ -4,7 +4,7 @@ import { plural } from "../../plural.js";
 import { baseName, carriesMore, inBackups, isBackup, sameWriting } from "../lab/documents.js";
 import { backUp } from "./backups.js";
 import { course, isBlank } from "./course.js";
-import { addHistory, download, fingerprint, historyOf, markDownloaded } from "./downloads.js";
+import { addHistory, download, fingerprint, historyOf, markDownloaded, markRecordDownloaded } from "./downloads.js";
 import { mergeHints } from "./progress.js";
 import { allProgress, note, packRecord, progress, unpackRecord } from "./record.js";
 import { recorded, takeIn, takeInBets, takeInStored } from "./recorded.js";
@@ -28,13 +28,15 @@ const formatVersion = 1;
  */
 export const pack = async (store) => {
   await takeInStored(store);
-  const files = (await store.all()).map(recorded);
+  const files = (await store.all()).map(recorded),
+    record = packRecord();
   markDownloaded(files);
+  markRecordDownloaded(record);
   return {
     faultline_work: formatVersion,
     faultline_version: course.version,
     progress: allProgress(),
-    record: packRecord(),
+    record,
     files: files.map(({ path, type, format, content, last_modified }) => ({
       path,
       type,
@@ -182,6 +184,7 @@ export const loadWork = async (store, value, name, ask) => {
   await takeInStored(store);
   for (const [name, loaded] of Object.entries(archive.progress)) unpackProgress(name, loaded);
   unpackRecord(archive.record ?? {});
+  markRecordDownloaded(archive.record ?? {});
   archive.files.forEach(archive.record ? takeInBets : takeIn);
   const results = [];
   for (const file of archive.files)

@@ -5,7 +5,7 @@ import { hash } from "../../components/outdated/fingerprint.js";
 import { html } from "../../dom.js";
 import { decode, versionOf } from "../lab/documents.js";
 import { isBlank } from "./course.js";
-import { store, storedUnder } from "./record.js";
+import { packRecord, store, storedUnder } from "./record.js";
 import { root } from "./root.js";
 
 /** @typedef {import("../lab/documents.js").Document} Document */
@@ -28,6 +28,18 @@ export const addHistory = (path, fingerprints) =>
  * @param {Document[]} files
  */
 export const markDownloaded = (files) => files.forEach((file) => addHistory(file.path, [fingerprint(file)]));
+
+const recordPath = ""; // no file has it
+
+/** @param {import("./record.js").Packed} record is in a file outside the browser */
+export const markRecordDownloaded = (record) => addHistory(recordPath, [hash(JSON.stringify(record))]);
+
+/** Reports whether the browser has bets or answers that no saved file has. */
+export const hasNewBets = () => {
+  const record = packRecord();
+  const isEmpty = Object.values(record).every((entries) => Object.keys(entries).length === 0);
+  return !isEmpty && !historyOf(recordPath).includes(hash(JSON.stringify(record)));
+};
 
 /** @type {(name: string, file: Pick<Document, "format" | "content">) => void} */
 export const download = (name, { format, content }) => {

@@ -3,7 +3,7 @@
 import { html } from "../../dom.js";
 import { plural } from "../../plural.js";
 import { root } from "./root.js";
-import { countNotDownloaded } from "./downloads.js";
+import { countNotDownloaded, hasNewBets } from "./downloads.js";
 import { dismiss, isWebKit, notify } from "./notices.js";
 
 const remindedKey = `faultline-reminded ${root.pathname}`;
@@ -13,6 +13,7 @@ export class WorkStatus {
   #persistent = false;
   #asked = false;
   #count = 0;
+  #hasNewBets = false;
   #timer = 0;
   #store;
   #actions;
@@ -46,9 +47,10 @@ export class WorkStatus {
     clearTimeout(this.#timer);
     this.#timer = window.setTimeout(async () => {
       this.#count = await countNotDownloaded(this.#store);
+      this.#hasNewBets = hasNewBets();
       if (!this.#store.full) dismiss("full");
       this.#draw();
-      if (this.#count > 0 && !this.#asked) this.#askToPersist();
+      if ((this.#count > 0 || this.#hasNewBets) && !this.#asked) this.#askToPersist();
     }, 500);
   }
 
@@ -89,12 +91,13 @@ export class WorkStatus {
   #draw() {
     const count = this.#count,
       { full } = this.#store;
-    const changes = count === 0 ? "My work" : `${plural(count, "changed file")} not downloaded`;
+    const withoutFiles = this.#hasNewBets ? "Progress not downloaded" : "My work",
+      changes = count === 0 ? withoutFiles : `${plural(count, "changed file")} not downloaded`;
     const risk = !this.#mayDiscard ? "" : isWebKit ? " (Safari keeps it 7 days)" : " (the browser may discard it)";
     this.node.textContent = full
       ? "Not saved: the browser's storage is full"
       : changes + (count > 1 ? risk.replace(" it", " them") : risk);
     this.node.title = this.#explanation();
-    this.node.classList.toggle("faultline-at-risk", full || count > 0);
+    this.node.classList.toggle("faultline-at-risk", full || count > 0 || this.#hasNewBets);
   }
 }
