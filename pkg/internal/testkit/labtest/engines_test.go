@@ -38,7 +38,7 @@ func (d *webDriver) presentAndAnswer() {
 	d.await(`(setTimeout(() => location.reload()), window.isOld = true)`)
 	d.await(`!window.isOld`)
 	turnTo("CAP theorem")
-	d.await(`open("", "faultline-notes").document.body.textContent === ""`) // the old window has closed
+	d.await(`!open("", "faultline-notes")?.document.body.textContent`) // the old window has closed, and WebKit refuses a new one
 	d.send(scene, "s")
 	readNotes("CAP theorem")
 	d.await(`(open("", "faultline-notes").close(), true)`)
