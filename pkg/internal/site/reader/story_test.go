@@ -190,7 +190,7 @@ func TestChaptersCanBeLinkedAndResumed(t *testing.T) {
 	v.Visit(v.address)
 	v.Visit(v.address + tourPage)
 	v.Click(find(".resume a"))
-	arrives(webtest.Value[string](v.Browser, find("#cell-two-thirds-ask h3")+".textContent"))
+	arrives(webtest.Value[string](v.Browser, find("#cell-double-spend-ask h3")+".textContent"))
 }
 
 // The page of 7caf8003 stored the same values as its notebook, and an earlier one stored typed guesses.

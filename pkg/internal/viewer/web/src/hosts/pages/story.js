@@ -106,11 +106,10 @@ const showCard = (rules) => {
   };
 };
 
-/** Puts a link to the first open scene after the last one that was played below the title. */
+/** Puts a link to the first scene that has not been played below the title, once the reader has begun. */
 const offerToResume = () => {
   const areas = sceneAreas(),
-    last = areas.findLastIndex(isPlayed),
-    next = last >= 0 && (areas[last + 1] ?? areas.find((area) => !isPlayed(area))),
+    next = areas.some(isPlayed) && areas.find((area) => !isPlayed(area)),
     heading = next && lastBefore("main :is(h2, h3)", next);
   if (!heading) return;
   const link = html("a", { class: "button primary", href: `#${heading.id}` }, `Continue: ${heading.textContent}`);
