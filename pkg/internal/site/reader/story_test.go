@@ -46,7 +46,7 @@ func TestTheWholeStory(t *testing.T) {
 			goals := webtest.Value[int](v.Browser, `document.querySelectorAll(".fs-goals [data-reached]").length`)
 
 			v.Visit(v.address + tourPage)
-			score := fmt.Sprintf("You have played %d of %[1]d scenes, won %d of your %[2]d bets, and reached %d of", len(v.cells), len(v.bets()), goals)
+			score := fmt.Sprintf("You have played %d of %[1]d scenes, guessed %d of %[2]d results right, and reached %d of", len(v.cells), len(v.bets()), goals)
 			v.Until(patience, "read "+score, fmt.Sprintf("%s?.textContent.startsWith(%q)", find(".score"), score))
 			v.Until(patience, "see the chapters ticked", `document.querySelectorAll('.contents [data-progress="✓"]').length === 5`)
 			v.Until(patience, "see every text and rule", `!`+find("[data-veiled], .rules li[hidden]"))

@@ -80,6 +80,8 @@ func TestSiteRecordMovesBetweenPagesAndLabs(t *testing.T) {
 	phone.pageSays("You have placed all bets.")
 	phone.tap(pageBet(0) + `.querySelector('[data-tone="quiet"]')`)
 	phone.pageSays("You have placed 1 of 2 bets.")
+	phone.tap(pageButton("Go to the first open bet"))
+	phone.until(time.Minute, "arrive at the bet", `(top => top > -5 && top < innerHeight / 2)(`+pageBet(0)+`.getBoundingClientRect().top)`)
 	phone.browse("read/quiz.html")
 	phone.tap(`document.querySelectorAll(".question input")[2]`)
 	phone.browse("")

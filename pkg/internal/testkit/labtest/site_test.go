@@ -168,7 +168,7 @@ func TestSiteVerdictDuringASave(t *testing.T) {
 func (p *Page) download() string {
 	p.Choose(0)
 	path := p.lab.hands().Download(func() { p.lab.fileMenu("docmanager:download") })
-	if want := strings.ReplaceAll(p.path, "/", "_"); filepath.Base(path) != want {
+	if want := filepath.Base(p.path); filepath.Base(path) != want {
 		p.lab.t.Errorf("the download is named %s, want %s", filepath.Base(path), want)
 	}
 	return path

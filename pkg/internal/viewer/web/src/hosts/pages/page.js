@@ -24,8 +24,8 @@ const offerLab = (area) => {
   area.after(html("p", { class: "note" }, "This is a saved result. ", link, " to experiment with it."));
 };
 
-/** The data of this page's scenes and bets, which replace these elements. */
-const scripts = all(".faultline-output > script");
+/** The data of this page's scenes and bets, which replace these elements, and the outputs that they stand in. */
+const scripts = all(".faultline-output > script").map((data) => ({ data, area: data.closest(".faultline-outputs") }));
 
 /** Lets the browser draw the first output before it makes the others, which together take long. */
 const showOutputs = async () => {
@@ -164,8 +164,9 @@ const shown = showOutputs();
 if (document.querySelector(".lesson.tour")) followStory(shown);
 shown.then(() => {
   showProgress(all(".contents a"));
-  showBetsPlaced();
-  showEarlierBets(scripts.map((data) => JSON.parse(data.textContent).question));
+  const places = new Map(scripts.map(({ data, area }) => [JSON.parse(data.textContent).question, area]));
+  showBetsPlaced(places);
+  showEarlierBets([...places.keys()]);
   showLostGuesses();
   shareDesigns();
 });

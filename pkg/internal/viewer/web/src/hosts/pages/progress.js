@@ -1,27 +1,39 @@
 // Shows how far the reader has come in a lesson.
 
-import { betsText, cellToContinue, isLessonDone } from "../../components/home/lessons.js";
+import { betsText, isLessonDone, openBets } from "../../components/home/lessons.js";
 import { goalPrefix, listEarlierBets } from "../../components/scene/earlier.js";
-import { html, set, setText } from "../../dom.js";
+import { button, html, set, setText } from "../../dom.js";
 import { plural } from "../../plural.js";
 import { onProgress } from "../changes.js";
 import { betsOn } from "../site/record.js";
 
 export const keptProgress = betsOn(location.pathname.replace(/^.*\//, ""));
 
-/** Says at the end of the page whether the lesson is done, and otherwise links to its first open bet. */
-export const showBetsPlaced = () => {
+/**
+ * Says at the end of the page whether the lesson is done, and otherwise leads to its first open bet.
+ * @param {Map<string, Element | null>} places has the outputs that ask each question
+ */
+export const showBetsPlaced = (places) => {
   const bets = JSON.parse(document.getElementById("bets")?.textContent ?? "[]");
   if (bets.length === 0) return;
-  const text = html("span"),
-    link = html("a", {}, "Go to the first open bet");
-  const update = () => {
-    const lesson = { path: "", title: "", bets, record: keptProgress.all() },
-      cell = cellToContinue(lesson);
-    setText(text, isLessonDone(lesson) ? "✓ You have placed all bets." : `You have placed ${betsText(lesson)}. `);
-    set(link, { hidden: isLessonDone(lesson), href: cell ? `#cell-${cell}` : "#main" });
+  const lesson = () => ({ path: "", title: "", bets, record: keptProgress.all() });
+  const goToOpenBet = () => {
+    const place = places.get(openBets(lesson())[0]?.question);
+    place?.scrollIntoView();
+    /** @type {HTMLElement | null | undefined} */ (place?.querySelector('[role="group"]'))?.focus({
+      preventScroll: true,
+    });
   };
-  document.querySelector(".neighbours")?.before(html("p", { class: "placed text" }, text, link));
+  const text = html("span"),
+    line = html("p", { class: "placed text" }, text),
+    offer = button("Go to the first open bet", goToOpenBet, { class: "button" });
+  const update = () => {
+    const isDone = isLessonDone(lesson());
+    setText(text, isDone ? "✓ You have placed all bets." : `You have placed ${betsText(lesson())}. `);
+    if (isDone) offer.remove();
+    else if (!offer.isConnected) line.append(offer);
+  };
+  document.querySelector(".neighbours")?.before(line);
   onProgress(update);
   update();
 };
@@ -69,7 +81,7 @@ export const showProgress = (links) => {
       bets = count(".faultline-scene[data-won]");
     setText(
       score,
-      `You have played ${played} of ${scenes.length} scenes, won ${count('.faultline-scene[data-won="true"]')} of your ${plural(bets, "bet")}, and reached ${count(".fs-goals [data-reached]")} of ${count(".fs-goals li")} goals.`,
+      `You have played ${played} of ${scenes.length} scenes, guessed ${count('.faultline-scene[data-won="true"]')} of ${plural(bets, "result")} right, and reached ${count(".fs-goals [data-reached]")} of ${count(".fs-goals li")} goals.`,
     );
   };
   let pending = 0;

@@ -60,7 +60,7 @@ const timestamp = () =>
 export const saveWork = async (store) => {
   const name = `faultline-work-${timestamp()}.json`;
   download(name, { format: "json", content: await pack(store) });
-  return `Your notebooks, bets, answers, points and hints are being downloaded as ${name}. Load My Work restores them in any browser.`;
+  return `Your notebooks, bets, answers, points and hints are being downloaded as ${name}. On this site, Load My Work restores them in any browser.`;
 };
 
 /** @param {any} file */

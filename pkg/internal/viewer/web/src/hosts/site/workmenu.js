@@ -32,8 +32,8 @@ const ask = async ({ title, body, mine, theirs }) => {
 const downloadFromMemory = (store, browsers, done) => {
   const { commands, shell } = store.app,
     execute = commands.execute.bind(commands);
-  /** @type {(name: string, path: string) => Promise<void>} */
-  const give = async (name, path) => {
+  /** @type {(path: string) => Promise<void>} */
+  const give = async (path) => {
     const context = store.contextOf(path);
     try {
       if (context) await store.settle(context);
@@ -44,7 +44,7 @@ const downloadFromMemory = (store, browsers, done) => {
     const file = context
       ? inMemory(context)
       : ((await store.stored(path)) ?? /** @type {any} */ (await store.contents.get(path, { content: true })));
-    download(name, recorded(file));
+    download(baseName(path), recorded(file));
     markDownloaded([recorded(file)]);
     done();
   };
@@ -52,11 +52,11 @@ const downloadFromMemory = (store, browsers, done) => {
   const replacements = {
     "docmanager:download": async () => {
       const context = contextIn(shell.currentWidget);
-      if (context) await give(context.path.replaceAll("/", "_"), context.path);
+      if (context) await give(context.path);
     },
     "filebrowser:download": async () => {
       for (const { path, type } of [...(browsers.tracker.currentWidget?.selectedItems() ?? [])])
-        if (type !== "directory") await give(baseName(path), path);
+        if (type !== "directory") await give(path);
     },
   };
   commands.execute = (id, args) => (Object.hasOwn(replacements, id) ? attempt(replacements[id]) : execute(id, args));
