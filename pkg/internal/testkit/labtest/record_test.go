@@ -167,6 +167,11 @@ func TestSiteLatestTextWins(t *testing.T) {
 	a.expectStored(clockExercise, "// changed in A", "// begun", "// changed in B")
 	b.loadWork(a.saveAllWork())
 	inB.shows("// changed in A")
+	inA.write("// again in A")
+	inB.write("// again in B")
+	a.loadWork(b.saveAllWork())
+	a.answer("Use the file's")
+	inA.shows("// again in B")
 
 	t.Log("Download takes what another tab has saved since this one got the focus.")
 	second := a.newTab()

@@ -5,6 +5,7 @@ import { baseName, carriesMore, inBackups, isBackup, sameWriting } from "../lab/
 import { backUp } from "./backups.js";
 import { course, isBlank } from "./course.js";
 import { addHistory, download, fingerprint, historyOf, markDownloaded, markRecordDownloaded } from "./downloads.js";
+import { presentPoints } from "./points.js";
 import { mergeHints } from "./progress.js";
 import { allProgress, note, packRecord, progress, unpackRecord } from "./record.js";
 import { recorded, takeIn, takeInBets, takeInStored } from "./recorded.js";
@@ -97,8 +98,13 @@ const checked = (value, name) => {
   return value;
 };
 
-/** @param {Document} file */
-const timeOf = (file) => new Date(file.last_modified).toLocaleString([], { dateStyle: "medium", timeStyle: "short" });
+/** @type {(file: Document) => string} Returns what a student can recognise a version by. */
+const describe = (file) => {
+  const time = new Date(file.last_modified).toLocaleString([], { dateStyle: "medium", timeStyle: "short" }),
+    exercise = course.exercises.find(({ path }) => path === file.path),
+    points = exercise && presentPoints(exercise, file);
+  return `was last saved on ${time}${points === undefined ? "" : `, and has earned ${plural(points, "point")}`}`;
+};
 
 /**
  * Reports whether the version from the file should replace a different one. A version is later if the other
@@ -111,7 +117,7 @@ const isPreferred = async (here, file, ask) => {
   if (isLater !== isEarlier) return isLater;
   return ask({
     title: `Which version of ${baseName(file.path)} do you want to use?`,
-    body: `This browser and the file have different work on it. This browser's version was last saved on ${timeOf(here)}, and the file's on ${timeOf(file)}. The other version is kept as a backup.`,
+    body: `This browser and the file have different work on it. This browser's version ${describe(here)}. The file's ${describe(file)}. The other version is kept as a backup.`,
     mine: "Keep this browser's",
     theirs: "Use the file's",
   });

@@ -18,7 +18,7 @@ const originals = {
 // The modules read the site when they are loaded, and the storage of whichever browser is in use.
 globalThis.fetch = async ({ pathname }) => {
   const files = Object.fromEntries(Object.keys(originals).map((path) => [`files/${path}`, ""]));
-  return { json: async () => originals[pathname.split("/files/")[1]] ?? { version: "test", files } };
+  return { json: async () => originals[pathname.split("/files/")[1]] ?? { version: "test", exercises: [], files } };
 };
 globalThis.BroadcastChannel = class {
   postMessage() {}

@@ -1,16 +1,15 @@
 // The Course of the web version. It does in the page what the faultline command does in the lab.
 
-import { judgedText } from "../../components/exercise/judged.js";
 import { findExercise } from "../../components/exercise/recognise.js";
 import { checksIn, shareOf } from "../../components/exercise/verdict.js";
-import { hash } from "../../components/outdated/fingerprint.js";
 import * as quiz from "../../components/quiz/verdict.js";
 import { html } from "../../dom.js";
-import { exerciseIn, notebookOf, sameWriting } from "../lab/documents.js";
+import { exerciseIn, sameWriting } from "../lab/documents.js";
 import { course, getJSON, plainPageOf, published } from "./course.js";
+import { hashOf, presentPoints } from "./points.js";
 import { hintsTaken, nextExercise, nextHints, pointsOf, withVerdict } from "./progress.js";
 import { note, progress } from "./record.js";
-import { betsOf, clearAnswers, recorded } from "./recorded.js";
+import { betsOf, clearAnswers } from "./recorded.js";
 import { executeOnce } from "./session.js";
 
 /** @import { JupyterFrontEnd } from "@jupyterlab/application" */
@@ -63,23 +62,6 @@ const timeOfEdit = async (file) => {
   if (!file) return undefined;
   const original = await published(file.path).catch(() => undefined);
   return JSON.stringify(file.content) === JSON.stringify(original) ? undefined : Date.parse(file.last_modified);
-};
-
-/** @type {typeof judgedText} */
-const hashOf = (cells) => hash(judgedText(cells));
-
-/**
- * Returns the points of the text that Download would give, or undefined if it has had no verdict.
- * @type {(exercise: Exercise, file: Document | null) => number | undefined}
- */
-const presentPoints = (exercise, file) => {
-  const { earned = {}, graded } = progress(exercise);
-  const cells = file && notebookOf(recorded(file))?.cells,
-    text = cells ? hashOf(cells) : "";
-  // Earlier releases recorded only the checks that the latest text had passed.
-  const isSolved = graded?.text === text && exercise.checks.every((check) => graded.passed.includes(check));
-  const share = isSolved ? 1 : earned[text];
-  return share === undefined ? undefined : pointsOf(share, exercise.points);
 };
 
 /** It comes first in a verdict, because a long card fills the panel. */

@@ -21,8 +21,8 @@ import { WorkStatus } from "./workstatus.js";
 
 /** @type {import("./archive.js").Ask} */
 const ask = async ({ title, body, mine, theirs }) => {
-  const buttons = [Dialog.cancelButton({ label: mine }), Dialog.okButton({ label: theirs })];
-  return (await showDialog({ title, body, buttons, defaultButton: 0 })).button.accept;
+  const buttons = [Dialog.cancelButton({ label: theirs }), Dialog.okButton({ label: mine })];
+  return (await showDialog({ title, body, buttons })).button.label === theirs;
 };
 
 /**
