@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -40,7 +39,7 @@ func Known(table []byte) []Mistake {
 // Explain adds hints to the failed results that have none. The first failure gets the hint of
 // a known mistake if it is [Mistake.Specific] to that mistake; the hint is worded as a guess.
 // Later failures may be consequences of the first, and get no guess. A panic gets a hint on
-// what Go says, and a hugely negative timer gets one on overflow.
+// what Go says.
 func (e *Exercise) Explain(results []check.Result) {
 	first := slices.IndexFunc(results, func(r check.Result) bool { return !r.Passed })
 	for i := range results {
@@ -49,8 +48,7 @@ func (e *Exercise) Explain(results []check.Result) {
 			r.Hint = e.resembled(*r)
 		}
 		if !r.Passed && r.Hint == "" {
-			message := cmp.Or(r.Happened, r.Message)
-			r.Hint = cmp.Or(panicHint(message), overflowHintFor(message))
+			r.Hint = panicHint(cmp.Or(r.Happened, r.Message))
 		}
 	}
 }
@@ -62,7 +60,7 @@ func (e *Exercise) Explains(hint string) bool {
 			return true
 		}
 	}
-	return hint == overflowHint || slices.ContainsFunc(e.Mistakes, func(m Mistake) bool { return m.Hint == strings.TrimPrefix(hint, card.Guess) })
+	return slices.ContainsFunc(e.Mistakes, func(m Mistake) bool { return m.Hint == strings.TrimPrefix(hint, card.Guess) })
 }
 
 // resembled returns the hint of a mistake that fails in exactly the same way, or "".
@@ -92,19 +90,6 @@ func panicHint(message string) string {
 		if strings.Contains(message, wording.Panicked) && strings.Contains(message, p.says) {
 			return p.hint
 		}
-	}
-	return ""
-}
-
-const overflowHint = "A hugely negative duration usually comes from an overflow. A duration that is doubled or shifted " +
-	"again and again wraps around after about 292 years, and is then below any upper limit. Limit it before it can grow that far."
-
-// overflowed matches what the simulator and the sandbox say about a timer of -1000 hours or less.
-var overflowed = regexp.MustCompile(`to -\d{4,}h\S+: a timer cannot fire in the past`)
-
-func overflowHintFor(message string) string {
-	if overflowed.MatchString(message) {
-		return overflowHint
 	}
 	return ""
 }

@@ -75,7 +75,7 @@ func TestNonsense(t *testing.T) {
 		"unexported":    {start(func(env sim.Env) { env.Send(1-env.ID(), secret{"x"}) }), "field word"},
 		"secret output": {start(func(env sim.Env) { env.Output(secret{"x"}) }), "field word"},
 		"unknown ID":    {start(func(env sim.Env) { env.Send(7, hello{}) }), "which does not exist"},
-		"negative":      {start(func(env sim.Env) { env.SetTimer("x", -1) }), "a timer cannot fire in the past"},
+		"negative":      {start(func(env sim.Env) { env.SetTimer("x", -1) }), "a timer cannot fire in the past, and a duration that overflows can become negative"},
 		"busy":          {node{start: func(env sim.Env) { env.Send(1-env.ID(), hello{}) }, receive: func(env sim.Env, m any) { env.Send(1-env.ID(), m) }}, "does not end"},
 		"recovered":     {start(func(env sim.Env) { defer func() { _ = recover() }(); env.Send(1-env.ID(), &hello{}) }), "Not both did."},
 		"own failure":   {start(func(sim.Env) { panic(Failure{Message: "Left with exit code 0.", Hint: "Stay."}) }), "Left with exit code 0."},
@@ -90,15 +90,6 @@ func TestNonsense(t *testing.T) {
 				t.Errorf("message %q, seed %d; want %q", r.Message, r.Seed, c.want)
 			}
 		})
-	}
-}
-
-func TestOnlyAHugelyNegativeTimerGetsTheHintOnOverflow(t *testing.T) {
-	for after, want := range map[time.Duration]string{-time.Second: "", -1306346*time.Hour - 1: overflowHint} {
-		report := try(node{start: func(env sim.Env) { env.SetTimer("x", after) }})
-		if got := report.Results[0].Hint; got != want {
-			t.Errorf("%v gets the hint %q, want %q", after, got, want)
-		}
 	}
 }
 

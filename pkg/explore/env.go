@@ -161,7 +161,7 @@ func (e *env) Send(to sim.ID, message any) {
 
 func (e *env) SetTimer(name string, after time.Duration) {
 	if after < 0 {
-		panic(misuse(fmt.Sprintf("set timer %q to %v: a timer cannot fire in the past", name, after)))
+		panic(misuse(fmt.Sprintf("set timer %q to %v: a timer cannot fire in the past, and a duration that overflows can become negative", name, after)))
 	}
 	e.effect(func() {
 		e.disarm(name)

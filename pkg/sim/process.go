@@ -256,7 +256,7 @@ func (p *process) SetTimer(name string, after time.Duration) {
 // setTimerWithCare is SetTimer where something is uncommon or wrong.
 func (p *process) setTimerWithCare(name string, after time.Duration) {
 	if after < 0 {
-		p.w.fail("%s set timer %q to %v: a timer cannot fire in the past", p.w.name(p.id), name, after)
+		p.w.fail("%s set timer %q to %v: a timer cannot fire in the past, and a duration that overflows can become negative", p.w.name(p.id), name, after)
 	}
 	if p.w.config.Timing.Stepwise {
 		after = longest

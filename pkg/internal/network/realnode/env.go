@@ -96,7 +96,7 @@ func (e *env) Send(to sim.ID, message any) {
 
 func (e *env) SetTimer(name string, after time.Duration) {
 	if e.legal("SetTimer"); after < 0 {
-		misuse("set timer %q to %v: a timer cannot fire in the past", name, after)
+		misuse("set timer %q to %v: a timer cannot fire in the past, and a duration that overflows can become negative", name, after)
 	}
 	own := e.newEvent(after)
 	own.timer = name

@@ -112,7 +112,7 @@ func (e *env) Send(to sim.ID, message any) {
 
 func (e *env) SetTimer(name string, after time.Duration) {
 	if after < 0 {
-		e.misuse("set timer %q to %v: a timer cannot fire in the past", name, after)
+		e.misuse("set timer %q to %v: a timer cannot fire in the past, and a duration that overflows can become negative", name, after)
 	}
 	e.act(OpTimer, "SetTimer", len(name))
 	e.number(int64(after)).text(name)
