@@ -139,7 +139,10 @@ func compare(natively, verdicts []sandbox.Verdict) []string {
 	}
 	var problems []string
 	for i, v := range verdicts {
-		if r := natively[i]; r.Passed != v.Passed || r.Seed != v.Seed || r.Hint != v.Hint || r.Message != v.Message && !strings.Contains(v.Message, wording.Panicked) {
+		r := natively[i]
+		// The sandbox has its own words for a panic and for a misuse of Env.
+		isWordedAlike := r.Message == v.Message || r.Symptom == "broken" && v.Symptom == r.Symptom || strings.Contains(v.Message, wording.Panicked)
+		if r.Passed != v.Passed || r.Seed != v.Seed || r.Hint != v.Hint || !isWordedAlike {
 			problems = append(problems, fmt.Sprintf("%s: natively passed is %v with seed %d (%s; hint %q), in the sandbox %v with seed %d (%s; hint %q).",
 				v.Name, r.Passed, r.Seed, r.Message, r.Hint, v.Passed, v.Seed, v.Message, v.Hint))
 		}
