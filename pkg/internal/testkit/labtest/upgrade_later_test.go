@@ -11,6 +11,8 @@ import (
 
 	"github.com/chromedp/cdproto/browser"
 	"github.com/chromedp/chromedp"
+
+	"github.com/faultline-go/faultline/pkg/internal/testkit/hands"
 )
 
 // This file has the kinds of work that the two oldest releases lack.
@@ -66,7 +68,14 @@ func (l *Lab) clickIn(element, label string) {
 }
 
 // toBet scrolls to the first bet of lesson 03, and returns an expression for it.
-func (p *Page) toBet() string { return inCell(p.toScene("silence"), ".faultline-bet") }
+// A notebook that has just opened may return to its top, so it scrolls until the bet has been drawn.
+func (p *Page) toBet() (bet string) {
+	hands.Poll(time.Minute, func() bool {
+		bet = inCell(p.toScene("silence"), ".faultline-bet")
+		return evaluate[bool](p, `Boolean(`+bet+`?.checkVisibility())`)
+	})
+	return bet
+}
 
 func (l *Lab) loseBet(bet, guess string) {
 	l.clickIn(bet, guess)
