@@ -10,7 +10,7 @@ import (
 	"slices"
 
 	"github.com/faultline-go/faultline/pkg/course"
-	"github.com/faultline-go/faultline/pkg/internal/course/backup"
+	"github.com/faultline-go/faultline/pkg/internal/system/backup"
 	"github.com/faultline-go/faultline/pkg/lab/carry"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 	"github.com/faultline-go/faultline/pkg/lab/program"

@@ -15,9 +15,9 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/course/backup"
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
 	updating "github.com/faultline-go/faultline/pkg/internal/course/update"
+	"github.com/faultline-go/faultline/pkg/internal/system/backup"
 	"github.com/faultline-go/faultline/pkg/internal/text/spelling"
 	"github.com/faultline-go/faultline/pkg/lab/setup"
 )

@@ -21,7 +21,7 @@ import (
 
 	"golang.org/x/text/encoding/charmap"
 
-	"github.com/faultline-go/faultline/pkg/internal/course/backup"
+	"github.com/faultline-go/faultline/pkg/internal/system/backup"
 	"github.com/faultline-go/faultline/pkg/internal/text/saved"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
