@@ -117,7 +117,7 @@ const isPreferred = async (here, file, ask) => {
   if (isLater !== isEarlier) return isLater;
   return ask({
     title: `Which version of ${baseName(file.path)} do you want to use?`,
-    body: `This browser and the file have different work on it. This browser's version ${describe(here)}. The file's ${describe(file)}. The other version is kept as a backup.`,
+    body: `This browser and the file have different work on it. This browser's version ${describe(here)}. The file's ${describe(file)}. The one that you do not choose is kept as a backup.`,
     mine: "Keep this browser's",
     theirs: "Use the file's",
   });
