@@ -75,7 +75,10 @@ func TestOnlyAMouseOnAMessageSlowsAScene(t *testing.T) {
 			p.Do(`(({ player }, [{ x0, x1 }] = player.run.flights) => (player.play(false), player.seek((x0 + x1) / 2)))(` + p.scene + `.scene.play)`)
 		}
 		// The keyboard leaves the pointer where it is.
-		byKey := func(button string) { p.Do(button + ".focus({ preventScroll: true })"); p.Press("Enter") }
+		byKey := func(button string) {
+			p.Do(button + ".focus({ preventScroll: true })") // scripted: tabbing there would scroll the page
+			p.Press("Enter")
+		}
 		pauseInFlight()
 		usual := p.pace(p.Tap)
 		p.Hover(p.button("Catch “"))

@@ -177,3 +177,22 @@ func (h Hands) Wheel(element string, by float64) {
 	call(h, input.DispatchMouseEvent, input.DispatchMouseEventParams{Type: input.DispatchMouseEventTypeMouseWheel, X: x, Y: y, DeltaX: 1e-6, DeltaY: by})
 	h.Frame()
 }
+
+// TouchPhase says whether a finger comes down, moves or is lifted.
+type TouchPhase = input.DispatchTouchEventType
+
+const (
+	TouchStart = input.DispatchTouchEventTypeTouchStart
+	TouchMove  = input.DispatchTouchEventTypeTouchMove
+	TouchEnd   = input.DispatchTouchEventTypeTouchEnd
+)
+
+// Touch sends one event of a finger, which stays on the screen until TouchEnd.
+func (h Hands) Touch(phase TouchPhase, x, y float64) {
+	h.t.Helper()
+	points := []*input.TouchPoint{}
+	if phase != TouchEnd {
+		points = append(points, &input.TouchPoint{X: x, Y: y})
+	}
+	call(h, input.DispatchTouchEvent, input.DispatchTouchEventParams{Type: phase, TouchPoints: points})
+}

@@ -193,6 +193,8 @@ func (l *Lab) chooseExport(label string) {
 	l.t.Helper()
 	const entry = `[...document.querySelectorAll(".lm-MenuBar-itemLabel, .lm-Menu-itemLabel")].findLast(e => e.textContent === %q)`
 	l.hands().Front()
+	// The submenu is filled only when a new server has listed its formats.
+	awaited[bool](l, "list the formats", `jupyterapp.serviceManager.nbconvert.getExportFormats().then(() => true)`)
 	for _, text := range []string{"File", "Save and Export Notebook As", label} {
 		l.click(text, fmt.Sprintf(entry, text))
 	}

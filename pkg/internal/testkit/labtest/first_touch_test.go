@@ -10,9 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/cdproto/input"
-	"github.com/chromedp/chromedp"
-
+	"github.com/faultline-go/faultline/pkg/internal/testkit/hands"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
@@ -37,16 +35,10 @@ func (p *Page) reopen() *Page {
 }
 
 // touchSlider sends one event of a finger, at a fraction of the first slider's width.
-func (p *Page) touchSlider(kind input.DispatchTouchEventType, fraction float64) {
+func (p *Page) touchSlider(kind hands.TouchPhase, fraction float64) {
 	p.lab.t.Helper()
 	box := evaluate[struct{ X, Y, Width, Height float64 }](p, firstSlider+".getBoundingClientRect().toJSON()")
-	points := []*input.TouchPoint{}
-	if kind != input.DispatchTouchEventTypeTouchEnd {
-		points = append(points, &input.TouchPoint{X: box.X + 8 + fraction*(box.Width-16), Y: box.Y + box.Height/2})
-	}
-	if _, err := chromedp.Call(p.lab.browser, input.DispatchTouchEvent, input.DispatchTouchEventParams{Type: kind, TouchPoints: points}); err != nil {
-		p.lab.t.Fatal(err)
-	}
+	p.lab.hands().Touch(kind, box.X+8+fraction*(box.Width-16), box.Y+box.Height/2)
 	p.lab.hands().Frame()
 }
 
@@ -62,12 +54,12 @@ func TestAControlWorksAtTheFirstTouch(t *testing.T) {
 		}{
 			{"a finger that stays down", "[8 left A]", func() {
 				lab.hands().Aim(firstSlider)
-				page.touchSlider(input.DispatchTouchEventTypeTouchStart, 0)
-				page.touchSlider(input.DispatchTouchEventTypeTouchMove, 0.2)
-				page.touchSlider(input.DispatchTouchEventTypeTouchMove, 0.3)
+				page.touchSlider(hands.TouchStart, 0)
+				page.touchSlider(hands.TouchMove, 0.2)
+				page.touchSlider(hands.TouchMove, 0.3)
 				page.cellSays(0, "[3 left A]")
-				page.touchSlider(input.DispatchTouchEventTypeTouchMove, 0.8)
-				page.touchSlider(input.DispatchTouchEventTypeTouchEnd, 0.8)
+				page.touchSlider(hands.TouchMove, 0.8)
+				page.touchSlider(hands.TouchEnd, 0.8)
 			}},
 			{"the mouse, and then keys", "[2 left A]", func() {
 				lab.hands().Drag(firstSlider, 0.8, 0, 8)

@@ -150,7 +150,8 @@ func TestSiteHostileNotebookByEveryRoute(t *testing.T) {
 	open("uploaded.ipynb")
 	evaluate[bool](page, `window.hacked = false`)
 	lab.loadWork(file("work.json", archive("dropped.ipynb", "notebook", "json", json.RawMessage(strings.Replace(string(hostile), "should stay", "must stay", 1)))))
-	lab.notice("was replaced by the newer version")
+	lab.answer("Use the file's") // the file has no history that says which version is later
+	lab.notice("was replaced by the version from the file")
 	open("dropped.ipynb")
 	lab.expectHarmless("replacing a trusted one")
 }
