@@ -247,9 +247,9 @@ func (j Job) fail(child *child, err error, left []string, verdicts map[string]Ve
 	if !slices.Contains(left, c.Name) {
 		return fmt.Errorf("the judging process broke down: %w", err)
 	}
-	message, hint := sentence(s.node, s.role, s.happening, "broke the sandbox")+".", memoryHint
+	message, hint := sentence(numbered, s.node, s.role, s.happening, "broke the sandbox")+".", memoryHint
 	if errors.Is(err, errEventTime) {
-		message = sentence(s.node, s.role, s.happening, fmt.Sprintf("did not return within %v", j.EventTime)) + ": is there an endless loop?"
+		message = sentence(numbered, s.node, s.role, s.happening, fmt.Sprintf("did not return within %v", j.EventTime)) + ": is there an endless loop?"
 		hint = "A node never waits: it returns, and continues when the next message arrives or a timer expires."
 	}
 	j.put(c, s, message, hint, verdicts)

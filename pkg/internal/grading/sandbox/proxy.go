@@ -26,8 +26,16 @@ type proxy struct {
 	name    func(sim.ID) string  // nil unless a failed run is repeated
 }
 
-// UseNames makes the proxy call processes what the diagram calls them when it reports a misuse of Env.
+// UseNames makes the proxy call processes what the diagram calls them when it reports a failure.
 func (p *proxy) UseNames(name func(sim.ID) string) { p.name = name }
+
+// names returns the function that names processes as the diagram does, if that is known.
+func (p *proxy) names() func(sim.ID) string {
+	if p.name == nil {
+		return numbered
+	}
+	return p.name
+}
 
 // numbered names a process whose name in the diagram is unknown.
 func numbered(id sim.ID) string { return fmt.Sprintf("node %d", id) }
@@ -42,9 +50,7 @@ type happening struct {
 	what string // the timer's name or the message's type
 }
 
-// String goes on after "while".
-func (h happening) String() string { return h.describe(numbered) }
-
+// describe returns the words that follow "while".
 func (h happening) describe(name func(sim.ID) string) string {
 	switch h.kind {
 	case guest.EventStart:
@@ -149,7 +155,7 @@ func (p *proxy) do(env sim.Env, h happening, packed []byte, places []lines.Place
 		p.dead = true
 		what := fmt.Sprintf("pushed the total actions of this run's nodes over %d, or over %d MB", runActions, runBytes>>20)
 		panic(exercise.Failure{
-			Message: sentence(env.ID(), p.role, h, what) + ".",
+			Message: sentence(p.names(), env.ID(), p.role, h, what) + ".",
 			Hint:    "Messages and timers multiply: does every message that arrives cause more than one new one?",
 			Symptom: wording.Flood,
 		})
@@ -180,22 +186,20 @@ func (p *proxy) panicked(env sim.Env, h happening, a action) {
 		return
 	}
 	p.dead = true
-	panic(exercise.Failure{Message: sentence(env.ID(), p.role, h, wording.Panicked) + ": " + text(clip(a.texts[0])) + callsIn(a.texts[1]) + "."})
+	what := sentence(p.names(), env.ID(), p.role, h, wording.Panicked)
+	panic(exercise.Failure{Message: what + ": " + text(clip(a.texts[0])) + callsIn(a.texts[1]) + "."})
 }
 
 // fail ends the run: what says what the node did.
 func (p *proxy) fail(env sim.Env, h happening, what, hint string) {
 	p.dead = true
-	panic(exercise.Failure{Message: sentence(env.ID(), p.role, h, what) + ".", Hint: hint})
+	panic(exercise.Failure{Message: sentence(p.names(), env.ID(), p.role, h, what) + ".", Hint: hint})
 }
 
 // misused is fail for a text that ends with advice, and must therefore end the sentence.
 func (p *proxy) misused(env sim.Env, h happening, what string) {
 	p.dead = true
-	name := numbered
-	if p.name != nil {
-		name = p.name
-	}
+	name := p.names()
 	panic(exercise.Failure{Message: fmt.Sprintf("while %s, %s (%s) %s.", h.describe(name), name(env.ID()), p.role, what)})
 }
 
@@ -206,11 +210,11 @@ func (p *proxy) left(env sim.Env, h happening, err error) {
 	p.fail(env, h, what, hint)
 }
 
-func sentence(id sim.ID, role string, h happening, what string) string {
+func sentence(name func(sim.ID) string, id sim.ID, role string, h happening, what string) string {
 	if h.kind == guest.EventCall {
 		return role + " " + what
 	}
-	return fmt.Sprintf("node %d (%s) %s while %v", id, role, what, h)
+	return fmt.Sprintf("%s (%s) %s while %s", name(id), role, what, h.describe(name))
 }
 
 // maxShown is how many bytes of a guest's words are shown.
