@@ -10,13 +10,11 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
+	"github.com/faultline-go/faultline/pkg/internal/course/update"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
-
-// betsKey is the entry of a cell's metadata in which the lab stores bets and goals, by question.
-const betsKey = "faultline_scenes"
 
 type listedNotebook struct {
 	Path  string `json:"path"`
@@ -61,7 +59,7 @@ func (i *inventory) listLessons(h setup.Home) {
 func betsIn(n *notebook.Notebook) map[string]any {
 	record := map[string]any{}
 	for _, cell := range n.CodeCells() {
-		bets, _ := cell.Metadata[betsKey].(map[string]any)
+		bets, _ := cell.Metadata[update.BetsKey].(map[string]any)
 		maps.Copy(record, bets)
 	}
 	return record

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/internal/course/update"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 	"github.com/faultline-go/faultline/pkg/lab/setup"
@@ -55,7 +56,7 @@ func TestListTakesBetsFromThePublishedLessonAndKnowsCopies(t *testing.T) {
 		}
 		if isClone {
 			said(t, 0, "reset", "06-cap")
-			if lesson := readText(t, "notebooks/06-cap.ipynb"); !strings.Contains(lesson, betsKey) || !strings.Contains(lesson, "Bob") {
+			if lesson := readText(t, "notebooks/06-cap.ipynb"); !strings.Contains(lesson, update.BetsKey) || !strings.Contains(lesson, "Bob") {
 				t.Errorf("starting the lesson over must keep its bet, and restore its outputs: %s", lesson)
 			}
 		}

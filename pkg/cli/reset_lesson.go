@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
+	"github.com/faultline-go/faultline/pkg/internal/course/update"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
 	"github.com/faultline-go/faultline/pkg/internal/system/git"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
@@ -160,11 +161,11 @@ func withBetsOf(path string, fresh []byte) []byte {
 	hasBets := false
 	for _, from := range mine.Cells {
 		i := slices.IndexFunc(n.Cells, func(to *notebook.Cell) bool { return to.ID == from.ID })
-		if bets := from.Metadata[betsKey]; bets != nil && i >= 0 {
+		if bets := from.Metadata[update.BetsKey]; bets != nil && i >= 0 {
 			if n.Cells[i].Metadata == nil {
 				n.Cells[i].Metadata = map[string]any{}
 			}
-			n.Cells[i].Metadata[betsKey] = bets
+			n.Cells[i].Metadata[update.BetsKey] = bets
 			hasBets = true
 		}
 	}

@@ -13,7 +13,7 @@ import (
 // The front end stores these in the metadata of cells.
 const (
 	guessKey = "faultline_guess"  // the text that was typed below a prediction
-	betsKey  = "faultline_scenes" // a bet and the goals reached, by the scene's question
+	BetsKey  = "faultline_scenes" // a bet and the goals reached, by the scene's question
 )
 
 // sceneMIME is live.SceneMIME. That package would bring in the simulator.
@@ -44,7 +44,7 @@ func withBets(name string, mine, fresh []byte) (merged []byte, allFit bool) {
 		if guess, _ := from.Metadata[guessKey].(string); guess != "" {
 			count(placeGuess(latest, from, guess))
 		}
-		bets, _ := from.Metadata[betsKey].(map[string]any)
+		bets, _ := from.Metadata[BetsKey].(map[string]any)
 		for _, question := range slices.Sorted(maps.Keys(bets)) {
 			if bets[question] == nil { // the front end has moved it to another key
 				continue
@@ -83,7 +83,7 @@ func placeBet(latest *notebook.Notebook, from *notebook.Cell, question string, b
 	before, isKnown := sceneOf(from, question)
 	for _, to := range latest.CodeCells() {
 		now, asks := sceneOf(to, question)
-		bets, _ := to.Metadata[betsKey].(map[string]any)
+		bets, _ := to.Metadata[BetsKey].(map[string]any)
 		isSame := to.Source == from.Source // all that is left to compare if the reader has cleared the outputs
 		if isKnown {
 			// A bet without answers to choose from is a point on a chart, which depends on the code.
@@ -96,7 +96,7 @@ func placeBet(latest *notebook.Notebook, from *notebook.Cell, question string, b
 			bets = map[string]any{}
 		}
 		bets[question] = bet
-		setMetadata(to, betsKey, bets)
+		setMetadata(to, BetsKey, bets)
 		return true
 	}
 	return false
@@ -109,7 +109,7 @@ func listBet(latest *notebook.Notebook, question string, bet any) bool {
 		return false
 	}
 	last := latest.Cells[len(latest.Cells)-1]
-	bets, _ := last.Metadata[betsKey].(map[string]any)
+	bets, _ := last.Metadata[BetsKey].(map[string]any)
 	if bets == nil {
 		bets = map[string]any{}
 	}
@@ -118,7 +118,7 @@ func listBet(latest *notebook.Notebook, question string, bet any) bool {
 		key = fmt.Sprintf("%s (%d)", question, n)
 	}
 	bets[key] = bet
-	setMetadata(last, betsKey, bets)
+	setMetadata(last, BetsKey, bets)
 	return true
 }
 

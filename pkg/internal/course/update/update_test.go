@@ -45,7 +45,7 @@ func guessed(c *notebook.Cell) *notebook.Cell {
 }
 
 func betOn(c *notebook.Cell) *notebook.Cell {
-	setMetadata(c, betsKey, map[string]any{"Q": map[string]any{"guess": "yes"}})
+	setMetadata(c, BetsKey, map[string]any{"Q": map[string]any{"guess": "yes"}})
 	return c
 }
 
@@ -174,7 +174,7 @@ func TestEveryBetOnAnEarlierTourStaysInTheTour(t *testing.T) {
 	betsIn := func(data []byte) map[string]any {
 		all := map[string]any{}
 		for _, c := range parse(name, data).Cells {
-			bets, _ := c.Metadata[betsKey].(map[string]any)
+			bets, _ := c.Metadata[BetsKey].(map[string]any)
 			maps.Copy(all, bets)
 		}
 		return all
