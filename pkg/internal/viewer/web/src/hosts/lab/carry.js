@@ -5,7 +5,7 @@
 import { Notification } from "@jupyterlab/apputils";
 import { carriedKey, copyIn, loses, lostParts, refreshed } from "../../components/exercise/carried.js";
 import { messageOf } from "../../errors.js";
-import { backupFolder, backupPath } from "./documents.js";
+import { saveBackup } from "./documents.js";
 
 /** @import { JupyterFrontEnd } from "@jupyterlab/application" */
 /** @import { NotebookPanel } from "@jupyterlab/notebook" */
@@ -102,10 +102,10 @@ export const updateCopies = (notebook) => {
  * @type {(contents: JupyterFrontEnd["serviceManager"]["contents"], path: string, copy: Copy) => Promise<void>}
  */
 const backUp = async (contents, path, copy) => {
-  const backup = backupPath(path.replace(/\.ipynb$/, ".txt"));
+  const content = copy.cells?.filter(Boolean).join("\n\n");
+  let backup;
   try {
-    await contents.save(backupFolder, { type: "directory" });
-    await contents.save(backup, { type: "file", format: "text", content: copy.cells?.filter(Boolean).join("\n\n") });
+    backup = await saveBackup(contents, path.replace(/\.ipynb$/, ".txt"), { type: "file", format: "text", content });
   } catch (cause) {
     const problem = `The code of ${copy.from} was not copied, because no backup can be saved: ${messageOf(cause)}`;
     Notification.error(problem, { autoClose: 10_000 });

@@ -4,7 +4,7 @@ import { Notification } from "@jupyterlab/apputils";
 import { messageOf } from "../../errors.js";
 import { backUpBeforeSave, protectDocuments } from "./conflicts.js";
 import { isOurServer } from "./course.js";
-import { backupFolder, backupPath } from "./documents.js";
+import { saveBackup } from "./documents.js";
 
 /** @type {(app: import("@jupyterlab/application").JupyterFrontEnd) => import("./conflicts.js").Files} */
 const diskOf = (app) => ({
@@ -18,14 +18,11 @@ const diskOf = (app) => ({
     return file?.[property] === known?.[property] ? undefined : file;
   },
   async backUp({ path, type, format, content }) {
-    const backup = backupPath(path);
     try {
-      await app.serviceManager.contents.save(backupFolder, { type: "directory" });
-      await app.serviceManager.contents.save(backup, { type, format, content });
+      return await saveBackup(app.serviceManager.contents, path, { type, format, content });
     } catch (cause) {
       throw new Error(`Nothing was replaced, because no backup can be saved: ${messageOf(cause)}`, { cause });
     }
-    return backup;
   },
   tellOfBackup(subject, path) {
     const open = { label: "Open the backup", callback: () => app.commands.execute("docmanager:open", { path }) };

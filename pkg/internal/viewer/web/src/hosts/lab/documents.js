@@ -3,6 +3,8 @@
 import { carriedBy } from "../../components/exercise/carried.js";
 import { recognise } from "../../components/exercise/recognise.js";
 
+/** @import { Contents } from "@jupyterlab/services" */
+
 /**
  * @typedef {object} Document
  * @property {string} path
@@ -105,3 +107,14 @@ export const backupPath = (path, time = Date.now()) =>
  */
 export const exerciseIn = (notebook, path) =>
   notebook.metadata?.faultline?.exercise ?? recognise(notebook.cells.map(sourceOf), path);
+
+/**
+ * Saves a file's content among the backups, and returns its path there.
+ * @type {(contents: Contents.IManager, path: string, file: Partial<Contents.IModel>) => Promise<string>}
+ */
+export const saveBackup = async (contents, path, file) => {
+  const backup = backupPath(path);
+  await contents.save(backupFolder, { type: "directory" });
+  await contents.save(backup, file);
+  return backup;
+};

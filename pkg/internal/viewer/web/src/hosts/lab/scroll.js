@@ -78,14 +78,21 @@ export const goToCell = async (notebook, cell, fragment = "") => {
 };
 
 /**
+ * Waits until a document is shown, and returns its cell with an ID if it is a notebook that has one.
+ * @type {(panel: import("@jupyterlab/notebook").NotebookPanel, id: string) => Promise<Cell | undefined>}
+ */
+export const cellWithID = async (panel, id) => {
+  await Promise.all([panel.context.ready, panel.revealed]);
+  return panel.content.widgets?.find(({ model }) => model.id === id);
+};
+
+/**
  * Opens a file, at the cell with this ID if it is a notebook that has one.
  * @type {(app: import("@jupyterlab/application").JupyterFrontEnd, path: string, id?: string, options?: {ref: string, mode: string}) => Promise<void>}
  */
 export const openAt = async (app, path, id, options) => {
   const panel = await app.commands.execute("docmanager:open", { path, ...(options && { options }) });
-  if (!id || !panel) return;
-  await Promise.all([panel.context.ready, panel.revealed]);
-  const cell = panel.content.widgets?.find((/** @type {Cell} */ { model }) => model.id === id);
+  const cell = id && panel && (await cellWithID(panel, id));
   if (cell) await goToCell(panel.content, cell);
 };
 

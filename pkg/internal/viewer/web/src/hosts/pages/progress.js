@@ -78,11 +78,11 @@ export const showProgress = (links) => {
     const scenes = [...document.querySelectorAll(".faultline-scene")]; // Bet again replaces a scene
     markContents(links, scenes);
     const played = count(".faultline-scene[data-judged]:not([data-untouched])"),
-      bets = count(".faultline-scene[data-won]");
-    setText(
-      score,
-      `You have played ${played} of ${scenes.length} scenes, guessed ${count('.faultline-scene[data-won="true"]')} of ${plural(bets, "result")} right, and reached ${count(".fs-goals [data-reached]")} of ${count(".fs-goals li")} goals.`,
-    );
+      bets = count(".faultline-scene[data-won]"),
+      won = count('.faultline-scene[data-won="true"]'),
+      guessed = bets > 0 ? `, guessed ${won} of ${plural(bets, "result")} right,` : "",
+      goals = `${count(".fs-goals [data-reached]")} of ${count(".fs-goals li")} goals`;
+    setText(score, `You have played ${played} of ${scenes.length} scenes${guessed} and reached ${goals}.`);
   };
   let pending = 0;
   addEventListener("faultline-progress", () => {

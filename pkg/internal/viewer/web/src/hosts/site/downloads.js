@@ -5,7 +5,7 @@ import { hash } from "../../components/outdated/fingerprint.js";
 import { html } from "../../dom.js";
 import { decode, versionOf } from "../lab/documents.js";
 import { isBlank } from "./course.js";
-import { packRecord, store, storedUnder } from "./record.js";
+import { packRecord, read, store } from "./record.js";
 import { root } from "./root.js";
 
 /** @typedef {import("../lab/documents.js").Document} Document */
@@ -17,7 +17,7 @@ const keyOf = (path) => `faultline-history ${root.pathname} ${JSON.stringify(pat
 export const fingerprint = (file) => hash(versionOf(file));
 
 /** @type {(path: string) => string[]} Returns fingerprints. */
-export const historyOf = (path) => storedUnder(keyOf(path))[0]?.[1].split(" ") ?? [];
+export const historyOf = (path) => read(keyOf(path))?.split(" ") ?? [];
 
 /** @type {(path: string, fingerprints: string[]) => void} */
 export const addHistory = (path, fingerprints) =>

@@ -2,7 +2,7 @@
 // With &cell=ID, the notebook opens at that cell.
 
 import { NotebookPanel } from "@jupyterlab/notebook";
-import { goToCell } from "../lab/scroll.js";
+import { cellWithID, goToCell } from "../lab/scroll.js";
 import { isPublished, manifest } from "./course.js";
 import { notify } from "./notices.js";
 import { newerVersion, switchTo } from "./updates.js";
@@ -39,10 +39,9 @@ export const takeLinks = async () => {
   return paths;
 };
 
-/** @param {NotebookPanel} panel */
-const showLinkedCell = async (panel) => {
-  await Promise.all([panel.context.ready, panel.revealed]);
-  const cell = panel.content.widgets.find(({ model }) => model.id === linkedCell);
+/** @type {(panel: NotebookPanel, id: string) => Promise<void>} */
+const showLinkedCell = async (panel, id) => {
+  const cell = await cellWithID(panel, id);
   if (!cell) return notify("link", "Your copy of this notebook does not have the cell that the link names.");
   cell.inputHidden = false;
   await goToCell(panel.content, cell);
@@ -58,7 +57,7 @@ const openLink = async (store, path) => {
     );
   const opened = file.type !== "directory" && (await store.show(path));
   await store.app.commands.execute("filebrowser:go-to-path", { path, dontShowBrowser: true });
-  if (linkedCell && opened instanceof NotebookPanel) await showLinkedCell(opened);
+  if (linkedCell && opened instanceof NotebookPanel) await showLinkedCell(opened, linkedCell);
 };
 
 /**

@@ -96,14 +96,17 @@ export const sitePlugin = async () => {
         warnAfterStop(() => store.saveOpen());
       };
 
-      const open = (/** @type {string} */ path) => app.commands.execute("docmanager:open", { path });
+      const about = "faultline:about",
+        showAbout = () => app.commands.execute("docmanager:open", { path: "about-this-page.md" });
+      app.commands.addCommand(about, { label: "About This Page", execute: showAbout });
+      menu.helpMenu.addGroup([{ command: about }], 0);
       statusBar.registerStatusItem("faultline-bar", {
         item: new Widget({ node: bar }),
         align: "left",
         rank: 100,
         priority: 100,
       });
-      bar.addEventListener("click", () => open("about-this-page.md"));
+      bar.addEventListener("click", showAbout);
       statusBar.registerStatusItem("faultline-work", {
         item: new Widget({ node: work.status }),
         align: "left",

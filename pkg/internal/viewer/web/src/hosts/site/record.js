@@ -18,7 +18,7 @@ import { root } from "./root.js";
 const unsaved = new Map();
 
 /** @type {(key: string) => string | undefined} */
-const read = (key) => {
+export const read = (key) => {
   try {
     return unsaved.get(key) ?? localStorage.getItem(key) ?? undefined;
   } catch {
