@@ -61,12 +61,10 @@ func TestFirefoxSavesAndLoads(t *testing.T) {
 	})
 }
 
-func (f *firefox) fileMenu(command string) {
-	f.t.Helper()
-	f.click(`[...document.querySelectorAll(".lm-MenuBar-itemLabel")].find(e => e.textContent === "File")`)
-	f.click(fmt.Sprintf(`document.querySelector('.lm-Menu-item[data-command=%q] .lm-Menu-itemLabel')`, command))
-}
-
 func TestFirefoxKeepsOneRecord(t *testing.T) {
 	startFirefox(t, publishWithoutGo(t).URL+coursePath+twoBetsPage).keepsOneRecord()
+}
+
+func TestFirefoxKeepsTheLatestWork(t *testing.T) {
+	startFirefox(t, publish(t, wholeSite(t)).URL+coursePath+retriesInLab).keepsTheLatestWork()
 }

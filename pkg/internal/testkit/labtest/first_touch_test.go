@@ -26,6 +26,16 @@ fmt.Printf("[%d %s %s]\n", n, side, name)`
 
 var firstSlider = inCell(0, `input[type="range"]`)
 
+// savedSlider returns a notebook with slowStart, whose saved outputs are its slider and some HTML.
+func savedSlider(html string) string {
+	const control = `{"kind": "slider", "label": "n", "options": ["0", "5", "10"], "chosen": 0}`
+	return fmt.Sprintf(`{"nbformat": 4, "nbformat_minor": 5, "metadata": {"kernelspec": {"name": "gonb", "display_name": "Go"}},
+		"cells": [{"id": "a", "cell_type": "code", "metadata": {}, "execution_count": 7, "source": %q, "outputs": [
+			{"output_type": "display_data", "metadata": {}, "data": {"application/vnd.faultline.control+json": %q}},
+			{"output_type": "display_data", "metadata": {}, "data": {"text/html": %q}}]}]}`,
+		slowStart, control, html)
+}
+
 // reopen shows the notebook's saved outputs, with a kernel that has not run it.
 func (p *Page) reopen() *Page {
 	p.lab.t.Helper()
@@ -98,12 +108,7 @@ func TestASliderWaitsForSetupAndTrustsNoSavedOutput(t *testing.T) {
 	lab := Start(t, startHere)
 	publish := setupState(t)
 	publish(`{"pending": {"tour": "the tour"}}`)
-	const control = `{"kind": "slider", "label": "n", "options": ["0", "5", "10"], "chosen": 0}`
-	saved := fmt.Sprintf(`{"nbformat": 4, "nbformat_minor": 5, "metadata": {"kernelspec": {"name": "gonb", "display_name": "Go"}},
-		"cells": [{"id": "a", "cell_type": "code", "metadata": {}, "execution_count": 7, "source": %q, "outputs": [
-			{"output_type": "display_data", "metadata": {}, "data": {"application/vnd.faultline.control+json": %q}},
-			{"output_type": "display_data", "metadata": {}, "data": {"text/html": "saved<script>window.hacked = true</script>"}}]}]}`,
-		slowStart, control)
+	saved := savedSlider("saved<script>window.hacked = true</script>")
 	if err := os.WriteFile(filepath.Join(lab.Dir, "saved.ipynb"), []byte(saved), 0o644); err != nil {
 		t.Fatal(err)
 	}

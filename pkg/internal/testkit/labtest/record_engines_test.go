@@ -24,15 +24,7 @@ func (d *webDriver) keepsOneRecord() {
 
 	n := committed(d.t, clockExercise)
 	n.Cells[0].Source = written
-	content, err := n.Bytes()
-	path := filepath.Join(d.t.TempDir(), "work.json")
-	if err == nil {
-		err = os.WriteFile(path, fmt.Appendf(nil, `{"faultline_work": 1, "progress": {}, "files": [{"path": %q, "type": "notebook",
-			"format": "json", "last_modified": "2026-10-01T10:00:00Z", "content": %s}]}`, clockExercise, content), 0o644)
-	}
-	if err != nil {
-		d.t.Fatal(err)
-	}
+	path := d.archiveOf(clockExercise, edited(d.t, n))
 	// The system's dialog for files would stay open, so the click only makes the input.
 	d.await(`(HTMLInputElement.prototype.click = () => {}, ` + pageButton("Load My Work") + `.click(), true)`)
 	d.await(`(document.querySelector(".faultline-chooser").hidden = false, true)`)
@@ -43,4 +35,16 @@ func (d *webDriver) keepsOneRecord() {
 	d.await(script(fmt.Sprintf(`panel.context.isReady && panel.content.model.toString().includes(%q)`, written)))
 	d.click(`document.querySelector(".jp-Toolbar .faultline-home")`)
 	d.await(`document.querySelector(".faultline-home-page").innerText.includes("✓ 06 ")`)
+}
+
+// archiveOf writes a file for Load My Work that has one notebook and no history, and returns its path.
+func (d *webDriver) archiveOf(name string, content []byte) string {
+	d.t.Helper()
+	path := filepath.Join(d.t.TempDir(), "work.json")
+	archive := fmt.Appendf(nil, `{"faultline_work": 1, "progress": {}, "files": [{"path": %q, "type": "notebook",
+		"format": "json", "last_modified": "2026-10-01T10:00:00Z", "content": %s}]}`, name, content)
+	if err := os.WriteFile(path, archive, 0o644); err != nil {
+		d.t.Fatal(err)
+	}
+	return path
 }

@@ -111,3 +111,5 @@ func postCommand(address string, parameters map[string]any) (any, error) {
 }
 
 func TestWebKitKeepsOneRecord(t *testing.T) { startWebKit(t, twoBetsPage).keepsOneRecord() }
+
+func TestWebKitKeepsTheLatestWork(t *testing.T) { startWebKit(t, retriesInLab).keepsTheLatestWork() }
