@@ -272,6 +272,27 @@ func TestACardCanBeReadOnAPhone(t *testing.T) {
 	page.Screenshot("card-on-a-phone")
 }
 
+func TestACardNamesTheStepOfAnEarlierRule(t *testing.T) {
+	sample.Slow(t)
+	const remark = "The broken rule comes from step 1, and still applies."
+	lab := Start(t, "go.mod", exercise)
+	page := lab.Open(exercise)
+	page.Solve(committed(t, solution), strings.Clone)
+	page.edit("\tc.Last++", "\tif len(c.Waiting) == 64 {\n\t\treturn\n\t}\n\tc.Last++")
+	card := page.find(`"copies", "answers"))`)
+	page.Run(card)
+	page.cellSays(card, remark)
+	for _, width := range []int64{1366, 390} {
+		page.Window(width, 768)
+		lab.hands().Aim(inCell(card, ".faultline-failed"))
+		page.Screenshot(fmt.Sprint("earlier-rule-", width))
+	}
+	page.Window(1366, 768)
+	page.Press("Hint")
+	page.Says(time.Minute, remark)
+	page.Screenshot("earlier-rule-hint")
+}
+
 func TestEarlierHintsAndOurSolutionAreOffered(t *testing.T) {
 	sample.Slow(t)
 	lab := Start(t, "go.mod", exercise, solution)
