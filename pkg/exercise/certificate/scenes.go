@@ -168,6 +168,10 @@ func falseViews(d *play.Dialogue) {
 		view++
 	}
 	propose(d)
+	decides := d.Config.Seed%2 == 0
+	if decides {
+		d.Hears(Commit{view, "red"}, d.Others[1])
+	}
 	for v := range view {
 		expire(d, v+1)
 	}
@@ -186,6 +190,10 @@ func falseViews(d *play.Dialogue) {
 	distort(d, free)
 	d.Tell(Prepare{view, "red"}, d.Others[1:]...)
 	d.Reacts("three Prepares in its view, which followed unjustified NewViews for a later one", Commit{view, "red"})
+	if decides {
+		d.Tell(Commit{view, "red"}, d.Others[2])
+		d.Reacts("three Commits, counting its own and one that had arrived before its view", Decided{"red"})
+	}
 
 	bound = changes(d.Others, later, bound[0].Prepared, newCertificate(d.Rand, later-1, "blue", ""))
 	d.Hears(NewView{later, shuffled(d.Rand, bound), "red"}, Leader(later))
