@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -15,10 +14,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/source/gorelease"
 	"github.com/faultline-go/faultline/pkg/internal/system/atomicfile"
 )
-
-// gonbMain is the folder of the kernel's program, each file with .txt at its end: here it
-// could not import what is internal to GoNB.
-const gonbMain = "pkg/lab/jupyter/gonb"
 
 // useGo makes this process use a tested release of Go. If out is nil, it downloads none.
 func (h Home) useGo(ctx context.Context, out io.Writer) (gorelease.Go, error) {
@@ -85,61 +80,6 @@ func (h Home) build(ctx context.Context, goCmd, dir, pkg, name string) error {
 		return h.goProblem(name, err)
 	}
 	return h.writable(atomicfile.Replace(filepath.Join(h.Bin(), name), fresh))
-}
-
-// buildKernel builds gonb from a main of ours in a module of its own, whose
-// requirements are exactly those of our go.mod.
-func (h Home) buildKernel(ctx context.Context, goCmd string) error {
-	dir := filepath.Join(h.Dir(), "gonb")
-	goMod, err := os.ReadFile(filepath.Join(h.Root, "go.mod"))
-	if err != nil {
-		return err
-	}
-	goSum, err := os.ReadFile(filepath.Join(h.Root, "go.sum"))
-	if err != nil {
-		return err
-	}
-	// A file of an earlier version would be compiled too.
-	if err := errors.Join(os.RemoveAll(dir), os.MkdirAll(dir, 0o755)); err != nil {
-		return h.writable(err)
-	}
-	files := map[string]string{
-		"go.mod": strings.Replace(string(goMod), "module "+Module, "module github.com/janpfeifer/gonb/faultline", 1) +
-			fmt.Sprintf("\nrequire %s v0.0.0\n\nreplace %s => ../..\n", Module, Module),
-		"go.sum": string(goSum),
-	}
-	sources, err := h.gonbSources()
-	if err != nil {
-		return fmt.Errorf("the clone is not complete (%v): restore the file with git and run this again", err)
-	}
-	maps.Copy(files, sources)
-	for name, content := range files {
-		if err := os.WriteFile(filepath.Join(dir, name), []byte(content), 0o644); err != nil {
-			return h.writable(err)
-		}
-	}
-	return h.build(ctx, goCmd, dir, ".", "gonb")
-}
-
-// gonbSources are the files of the kernel's program, by name. They are read from the clone,
-// because the program that runs set-up may have been built before the clone was updated.
-func (h Home) gonbSources() (map[string]string, error) {
-	entries, err := os.ReadDir(filepath.Join(h.Root, gonbMain))
-	if err != nil {
-		return nil, err
-	}
-	files := map[string]string{}
-	for _, entry := range entries {
-		if !strings.HasSuffix(entry.Name(), ".go.txt") || strings.HasPrefix(entry.Name(), ".") {
-			continue // an editor's file
-		}
-		content, err := os.ReadFile(filepath.Join(h.Root, gonbMain, entry.Name()))
-		if err != nil {
-			return nil, err
-		}
-		files[strings.TrimSuffix(entry.Name(), ".txt")] = string(content)
-	}
-	return files, nil
 }
 
 var goRefused = regexp.MustCompile(`(?i)dial tcp|connection refused|no such host|proxyconnect|i/o timeout|module lookup disabled|` +

@@ -41,7 +41,6 @@ func (h Home) KernelEnv() ([]string, error) {
 		"GO111MODULE=on",
 		"FAULTLINE_GO="+goCmd,
 		"FAULTLINE_ROOT="+h.Root,
-		"FAULTLINE_SHIM="+h.listable(h.shim()),
 	), nil
 }
 

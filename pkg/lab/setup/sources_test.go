@@ -58,7 +58,7 @@ func TestTheKernelIsBuiltFromTheClonesPresentFiles(t *testing.T) {
 	write(t, filepath.Join(h.Root, gonbMain, "main.go.txt"), updated, 0o644)
 	write(t, filepath.Join(built, "removed.go"), "package main\n", 0o644)
 	goCmd := filepath.Join(h.Bin(), "go")
-	write(t, goCmd, "#!/bin/sh\ncat *.go > ../bin/gonb.new\n", 0o755)
+	write(t, goCmd, "#!/bin/sh\n[ $1 = build ] || exec "+realGo(t)+" \"$@\"\ncat *.go > ../bin/gonb.new\n", 0o755)
 	if err := h.buildKernel(t.Context(), goCmd); err != nil {
 		t.Fatal(err)
 	}
