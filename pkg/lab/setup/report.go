@@ -82,6 +82,7 @@ func (r *reporter) now() {
 	var list []string
 	for _, s := range r.running {
 		name, _, _ := strings.Cut(s.says, " (")
+		name, _, _ = strings.Cut(name, ",") // Three steps must fit on one line.
 		list = append(list, fmt.Sprintf("%s %.0f s", name, time.Since(s.since).Seconds()))
 	}
 	fmt.Fprintf(r.out, "\r\x1b[K  %s …", strings.Join(list, ", "))

@@ -72,7 +72,7 @@ func (h Home) setUp(ctx context.Context, report *reporter, scope extent, observe
 	h.report = report
 	h.opensEarly = observe != nil && h.buildsProgramLate()
 	start := time.Now()
-	ran, err := h.perform(ctx, report, observe, h.labSteps(m, scope), h.toolSteps(m))
+	ran, err := h.perform(ctx, report, observe, h.labSteps(m, scope), h.toolSteps(m), h.firstPackages(m))
 	if err == nil && ran {
 		report.say("Set up in %.1f s.", time.Since(start).Seconds())
 	}
@@ -80,7 +80,7 @@ func (h Home) setUp(ctx context.Context, report *reporter, scope extent, observe
 }
 
 // perform does lists of steps, all lists at the same time: one waits for the
-// network while the other one compiles. It reports whether any step had to be done.
+// network while the others compile. It reports whether any step had to be done.
 func (h Home) perform(ctx context.Context, report *reporter, observe func([]step), lists ...[]step) (ran bool, err error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -250,7 +250,7 @@ func (h Home) toolSteps(m machine) []step {
 	}
 	if h.opensEarly { // The stand-in waits for both.
 		kernel.background, program.background = true, true
-		return slices.Concat([]step{kernel}, h.firstPackages(m), []step{program, sandbox, cells})
+		return []step{kernel, program, sandbox, cells}
 	}
 	return []step{kernel, program, cells, sandbox}
 }

@@ -92,13 +92,14 @@ func write(t testing.TB, path, content string, mode os.FileMode) {
 
 // quickGo is the go command, except that it builds nothing, which would take seconds.
 // Set-up itself builds everything before these tests run. If FAKE_GATE is set, building
-// the packages for cells waits for that file, and fails if it is not empty. Building a
-// program waits for FAKE_KERNEL_GATE.
+// the packages for cells waits for that file, and fails if it is not empty. Building our
+// program also waits for it, and building the kernel waits for FAKE_KERNEL_GATE.
 const quickGo = `#!/bin/sh
 case "$*" in
 *.new*)
 	while [ "$1" != -o ]; do shift; done
-	while [ -n "$FAKE_KERNEL_GATE" ] && [ ! -e "$FAKE_KERNEL_GATE" ]; do sleep 0.05; done
+	case $2 in *gonb.new) gate=$FAKE_KERNEL_GATE;; *) gate=$FAKE_GATE;; esac
+	while [ -n "$gate" ] && [ ! -e "$gate" ]; do sleep 0.05; done
 	cp "$0" "$2";;
 guard*) echo "$@";;
 warm | index | "list -deps"*) ;;

@@ -289,6 +289,21 @@ func TestLabOpensBeforeTheProgramIsBuilt(t *testing.T) {
 	}
 }
 
+func TestTheFirstPackagesDoNotWaitForTheKernel(t *testing.T) {
+	onlyThese(t, map[string]string{"python3": fakePython})
+	h := smallClone(t)
+	t.Setenv("FAKE_KERNEL_GATE", filepath.Join(t.TempDir(), "gate"))
+	stop, err := h.startSetup(t.Context(), h.newReporter(io.Discard), false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer stop()
+	within(time.Minute, func() bool { return exists(h.stamp("tour")) })
+	if !exists(h.stamp("tour")) || h.ready() {
+		t.Errorf("the tour is compiled: %v; the kernel is built: %v", exists(h.stamp("tour")), h.ready())
+	}
+}
+
 func TestStoppingTheLabDuringSetupSaysThatItWillContinue(t *testing.T) {
 	onlyThese(t, map[string]string{"python3": fakePython})
 	h := smallClone(t)

@@ -12,7 +12,7 @@ import (
 )
 
 // gonbui is GoNB's own package for cells: displays and widgets.
-const gonbui = "github.com/janpfeifer/gonb/gonbui"
+const gonbui = gonbModule + "/gonbui"
 
 // CellImports lists the packages outside the standard library that cells find by name.
 func (h Home) CellImports(ctx context.Context) ([]string, error) {
@@ -37,9 +37,15 @@ func (h Home) warm(ctx context.Context, goCmd string) error {
 	return ctx.Err()
 }
 
-// firstPackages are the steps that compile what a new reader needs first. Until the step "cells"
-// has ended, a kernel compiles any other package when a cell imports it.
+// firstPackages are the steps that compile what a new reader needs first, if the lab opens early.
+// These packages import each other in a chain, which keeps only one core busy, so they are compiled
+// beside the kernel. Until the step "cells" has ended, a kernel compiles any other package when a
+// cell imports it.
 func (h Home) firstPackages(m machine) []step {
+	if !h.opensEarly {
+		return nil
+	}
+	h.yields = true
 	compile := func(name, says string, packages ...string) step {
 		argv := append([]string{m.goCmd, "list", "-e", "-export", layout.ChartTags}, packages...)
 		return step{
@@ -53,8 +59,8 @@ func (h Home) firstPackages(m machine) []step {
 		}
 	}
 	return []step{
-		compile("basics", "the simulator and its pictures", "./pkg/nb", "./pkg/lesson"),
-		compile("tour", "the tour and the warm-up", "./pkg/lesson/tour", "./pkg/exercise/warmup"),
+		compile("basics", "the simulator, with its pictures", "./pkg/nb", "./pkg/lesson"),
+		compile("tour", "the tour, with the warm-up", "./pkg/lesson/tour", "./pkg/exercise/warmup"),
 	}
 }
 
