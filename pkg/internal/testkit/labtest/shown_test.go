@@ -28,6 +28,7 @@ func TestVerdictJudgesThePage(t *testing.T) {
 	}
 	page := lab.Open(renamed)
 	page.Save()
+	page.Type(0, "An unsaved edit, without which the page would follow the file")
 	if err := committed(t, "solutions/00c-warm-up.ipynb").Write(filepath.Join(lab.Dir, renamed)); err != nil {
 		t.Fatal(err)
 	}

@@ -70,10 +70,11 @@ func TestEveryDownloadHasTheTextOnTheScreen(t *testing.T) {
 			lab.expectDownload("The second edit", func() { lab.tapMenu("File", "Save and Export Notebook As", "HTML") })
 			lab.hands().Front()
 
+			page.Type(0, "The third edit") // an unedited page would follow the file
 			if err := os.WriteFile(filepath.Join(lab.Dir, warmUp), readFile(t, filepath.Join(root, warmUp)), 0o644); err != nil {
 				t.Fatal(err)
 			}
-			lab.expectDownload("The second edit", func() {
+			lab.expectDownload("The third edit", func() {
 				lab.tapMenu("File", "Download")
 				lab.answer("Overwrite")
 			})
