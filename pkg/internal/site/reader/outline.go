@@ -54,7 +54,7 @@ var outline = []struct {
 		{"13-nakamoto", "Mine blocks as Bitcoin does, and find out how many confirmations are enough."},
 		{"13.2-inside-a-block", "Try to forge a block, and check real Bitcoin data with hashes and Merkle proofs."},
 		{"13.3-stake-and-finality", "Replace mining with deposits, and punish validators that vote twice."},
-		{"14-consensus-compared", "Measure the speed and the cost of seven consensus algorithms on one network."},
+		{"14-consensus-compared", "Measure the speed and the cost of five consensus algorithms on one network."},
 	}},
 	{"Replicas and time", [][2]string{
 		{"15-replication", "Keep copies of data on several servers without losing a confirmed write."},

@@ -55,10 +55,10 @@ func TestHeadlinesFollowAReadersEdits(t *testing.T) {
 		{"synchronised from the start", drift, []string{"first: 24 * time.Hour", "first: 0"},
 			[]string{"Synchronised, the clocks stay within 2.2 s"}, []string{"Left alone", "per day"}},
 		{"rows that differ in servers", latency,
-			[]string{"_, algorithm := range algorithms {", "_, servers = range []int{3, 7} {", "ledger(algorithm,", "ledger(experiment.PBFT,"},
+			[]string{"_, algorithm := range allAlgorithms {", "_, servers = range []int{3, 7} {", "ledger(algorithm,", "ledger(experiment.PBFT,"},
 			[]string{"Consensus latency: 20 ms per message", "PBFT, 3 servers", "PBFT, 7 servers", "any fault: PBFT with 3 servers."}, nil},
 		{"a run that stalls", latency,
-			[]string{"== realistic", "!= realistic", "float64(loss) / 100", "float64(loss+50) / 100", "range algorithms {", "range []experiment.Algorithm{experiment.Raft, experiment.Casper} {"},
+			[]string{"== realistic", "!= realistic", "float64(loss) / 100", "float64(loss+50) / 100", "range allAlgorithms {", "range []experiment.Algorithm{experiment.Raft, experiment.Casper} {"},
 			[]string{"50 % loss", "120 of 120 not finished"}, nil},
 	} {
 		t.Run(c.name, func(t *testing.T) {
