@@ -55,10 +55,11 @@ func (i *inventory) listLessons(h setup.Home) {
 	}
 }
 
-// betsIn returns the bets and goals that are stored in a notebook's code cells.
+// betsIn returns the bets and goals that are stored in a notebook. An update moves those on
+// reworded questions to a text, where they count unless a code cell has the same question.
 func betsIn(n *notebook.Notebook) map[string]any {
 	record := map[string]any{}
-	for _, cell := range n.CodeCells() {
+	for _, cell := range slices.Concat(n.Cells, n.CodeCells()) {
 		bets, _ := cell.Metadata[update.BetsKey].(map[string]any)
 		maps.Copy(record, bets)
 	}

@@ -63,6 +63,18 @@ func TestListTakesBetsFromThePublishedLessonAndKnowsCopies(t *testing.T) {
 	}
 }
 
+func TestTheRecordHasTheBetsThatAnUpdateHasMovedToAText(t *testing.T) {
+	lesson := fmt.Sprintf(bettingLesson, `{"faultline_scenes": {"Who?": "current"}}`, betOutput)
+	lesson = strings.Replace(lesson, `"title", "metadata": {}`, `"title", "metadata": {"faultline_scenes": {"Who?": "old", "Whom?": "old"}}`, 1)
+	n, err := notebook.Parse([]byte(lesson))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := betsIn(n); got["Who?"] != "current" || got["Whom?"] != "old" {
+		t.Errorf("the record is %v", got)
+	}
+}
+
 func TestListedPointsBelongToThePresentText(t *testing.T) {
 	t.Chdir(changedClone(t, ""))
 	h, err := setup.FindHere()

@@ -13,6 +13,8 @@ type Bet struct {
 	Question string `json:"question"`
 	// Cell is the ID of the first text after the previous bet, at which a reader continues. It is "" for the top.
 	Cell string `json:"cell"`
+	// Former is the question of a released bet that counts in place of this one.
+	Former string `json:"former,omitempty"`
 }
 
 // takeaways is the heading with which a lesson's main text ends.
@@ -36,7 +38,7 @@ func Bets(lesson *notebook.Notebook) []Bet {
 			}
 			err := json.Unmarshal([]byte(output.String(live.SceneMIME)), &scene)
 			if err == nil && (scene.Answers != nil || scene.Chart != nil || scene.Scorecard != nil) {
-				bets = append(bets, Bet{scene.Question, text})
+				bets = append(bets, Bet{scene.Question, text, formerQuestion(scene.Question)})
 				isAfterBet = true
 			}
 		}

@@ -1,9 +1,12 @@
 package release
 
 import (
+	"encoding/json"
+	"os"
 	"slices"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/internal/testkit/committed"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
@@ -23,7 +26,34 @@ func TestBetsAreThoseOfTheMainText(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, want := Bets(n), []Bet{{"choice", ""}, {"chart", "after"}, {"design", "after"}}; !slices.Equal(got, want) {
+	if got, want := Bets(n), []Bet{{"choice", "", ""}, {"chart", "after", ""}, {"design", "after", ""}}; !slices.Equal(got, want) {
 		t.Errorf("the bets are %v, want %v", got, want)
+	}
+}
+
+// The file has the questions in the main text of each lesson of b5dc9634.
+func TestAFinishedLessonStaysFinished(t *testing.T) {
+	data, err := os.ReadFile("testdata/released-bets.json")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var released map[string][]string
+	if err := json.Unmarshal(data, &released); err != nil {
+		t.Fatal(err)
+	}
+	for name, placed := range released {
+		lesson, err := notebook.Read(committed.Lesson(name))
+		if err != nil {
+			t.Fatal(err)
+		}
+		bets := Bets(lesson)
+		if len(bets) == 0 {
+			t.Errorf("%s has no bet left, and can get no tick", name)
+		}
+		for _, bet := range bets {
+			if !slices.Contains(placed, bet.Question) && !slices.Contains(placed, bet.Former) {
+				t.Errorf("%s: nobody has placed the bet %q; name the one that it replaces in former.go", name, bet.Question)
+			}
+		}
 	}
 }

@@ -100,7 +100,12 @@ export type Lesson = {
   path: string;
   title: string;
   /** The bets in the main text of the published lesson, each with the ID of the text that leads to it. */
-  bets?: { question: string; cell: string }[];
+  bets?: {
+    question: string;
+    cell: string;
+    /** A released question whose bet counts in place of this one. */
+    former?: string;
+  }[];
   /** The student's bets, by question. */
   record?: Record<string, unknown>;
   /** The course has not published this notebook. */

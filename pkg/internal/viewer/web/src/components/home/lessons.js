@@ -9,7 +9,8 @@ export const tickRule =
   "A lesson is ticked when you have placed all bets in its main text, which in the tour include your own design. “Just show me” counts, and a bet that you have taken back does not. An exercise is ticked when it has earned all its points.";
 
 /** @type {(lesson: Lesson) => NonNullable<Lesson["bets"]>} */
-export const openBets = ({ bets = [], record = {} }) => bets.filter(({ question }) => !isPlaced(record[question]));
+export const openBets = ({ bets = [], record = {} }) =>
+  bets.filter(({ question, former = question }) => !isPlaced(record[question] ?? record[former]));
 
 /** @type {(lesson: Lesson) => number} */
 export const countPlaced = (lesson) => (lesson.bets?.length ?? 0) - openBets(lesson).length;
