@@ -27,7 +27,7 @@ func TestDocsShowWhatCommandsPrint(t *testing.T) {
 	for _, page := range sample.Of(t, pagesWith(t, "console", manualPages(t))) {
 		t.Run(strings.TrimPrefix(page, "../../"), func(t *testing.T) {
 			text := readText(t, page)
-			updated, problems := shell.check(t, text, *update)
+			updated, problems := shell.check(t, text, *regenerate)
 			for _, problem := range problems {
 				t.Errorf("%s: %s", page, problem)
 			}

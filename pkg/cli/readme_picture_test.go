@@ -19,7 +19,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-var update = flag.Bool("update", false, "regenerate the README's pictures and the generated parts of the docs")
+var regenerate = flag.Bool("update", false, "regenerate the README's pictures and the generated parts of the docs")
 
 // wantGenerated compares a file with what it is generated from. With -update, it writes the file.
 func wantGenerated(t *testing.T, file, content string) {
@@ -28,7 +28,7 @@ func wantGenerated(t *testing.T, file, content string) {
 	if bytes.Equal(old, []byte(content)) {
 		return
 	}
-	if !*update {
+	if !*regenerate {
 		test, _, _ := strings.Cut(t.Name(), "/")
 		t.Errorf("%s is out of date (%v): run go test ./pkg/cli -run %s -update", file, err, test)
 	} else if err := os.WriteFile(file, []byte(content), 0o644); err != nil {
