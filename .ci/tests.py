@@ -97,11 +97,12 @@ def tests_in(file: Path) -> list[Test]:
 
 @functools.cache
 def seeded_names(file: Path) -> set[str]:
-    """Returns the names of the tests that call sample.Seed. A call counts for the last test above it."""
+    """Returns the names of the tests that call sample.Seed or Seeded. A call counts for the last test above it."""
+    call = re.compile(r"\bsample\.Seed(ed)?\(")
     pieces = re.split(r"^func (Test\w*)", file.read_text(encoding="utf-8"), flags=re.MULTILINE)
-    if "sample.Seed(" in pieces[0]:
-        sys.exit(f"{file}: call sample.Seed in the test, and pass its result to the helper")
-    return {name for name, text in zip(pieces[1::2], pieces[2::2], strict=True) if "sample.Seed(" in text}
+    if call.search(pieces[0]):
+        sys.exit(f"{file}: call sample.Seed or sample.Seeded in the test, and pass its result to the helper")
+    return {name for name, text in zip(pieces[1::2], pieces[2::2], strict=True) if call.search(text)}
 
 
 def tests_of(suite: Suite) -> set[Test]:

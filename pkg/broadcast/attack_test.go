@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -70,7 +71,7 @@ const attacks = 9
 // TestBrachaKeepsEverything lets up to f < n/3 processes attack in every way
 // that we know.
 func TestBrachaKeepsEverything(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		n := rapid.IntRange(1, 10).Draw(t, "n")
 		f := (n - 1) / 3
 		c, faulty, correct := draw(t, n, f)
@@ -89,7 +90,7 @@ func TestBrachaKeepsEverything(t *testing.T) {
 
 // TestConsistentKeepsAllButTotality under the same attacks.
 func TestConsistentKeepsAllButTotality(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		n := rapid.IntRange(1, 10).Draw(t, "n")
 		f := (n - 1) / 3
 		c, faulty, correct := draw(t, n, f)
@@ -111,7 +112,7 @@ func TestConsistentKeepsAllButTotality(t *testing.T) {
 // TestEagerSurvivesCrashesAndOmissions of any number of processes, even all
 // but one.
 func TestEagerSurvivesCrashesAndOmissions(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		n := rapid.IntRange(1, 8).Draw(t, "n")
 		c, faulty, correct := draw(t, n, n-1)
 		for _, id := range faulty {

@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 func TestErrors(t *testing.T) {
@@ -73,7 +75,7 @@ func TestErrors(t *testing.T) {
 func TestCharts(t *testing.T) {
 	number := rapid.OneOf(rapid.Float64(), rapid.Float64Range(-10, 10), rapid.Float64Range(1e8, 1e8+1), rapid.Float64Range(0, 1e-9), rapid.Just(math.NaN()), rapid.Just(0.0), rapid.Just(1e-300))
 	numbers := rapid.SliceOfN(number, 0, 40)
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		text := func(name string) string { return rapid.StringN(0, 60, -1).Draw(t, name) }
 		log := rapid.Bool().Draw(t, "log")
 		axis := func(name string) Axis {
@@ -136,7 +138,7 @@ var readersText = regexp.MustCompile(`(?s)<title>.*</desc>|<text[^>]*>[^<]*</tex
 
 // TestCount: every value in the range is counted once.
 func TestCount(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		values := rapid.SliceOfN(rapid.Float64Range(-1e6, 1e6), 1, 200).Draw(t, "values")
 		edges := binEdges(Spec{}, rapid.IntRange(0, maxBins).Draw(t, "bins"), []Sample{{Values: values}})
 		if !slices.IsSorted(edges) {
@@ -153,7 +155,7 @@ func TestCount(t *testing.T) {
 }
 
 func TestTicks(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		low := rapid.Float64Range(-1e9, 1e9).Draw(t, "low")
 		width := math.Pow(10, rapid.Float64Range(-3, 9).Draw(t, "width"))
 		ticks := linearTicks{}.Ticks(low, low+width)

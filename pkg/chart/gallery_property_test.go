@@ -9,6 +9,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -18,7 +19,7 @@ func TestGalleryAnything(t *testing.T) {
 	for name, drawer := range drawers {
 		t.Run(name, func(t *testing.T) {
 			drawn := 0
-			rapid.Check(t, func(t *rapid.T) {
+			rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 				s := anySpec(t)
 				p := drawer(t, s)
 				if err := p.Err(); err != nil {
@@ -49,7 +50,7 @@ func TestGalleryAnything(t *testing.T) {
 // TestElection: the winning branch is one path from the first block with the
 // most work, and what was replaced is not on it.
 func TestElection(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		f := Forks{Blocks: []Block{{ID: "0"}}}
 		for i := 1; i < rapid.IntRange(1, 120).Draw(t, "blocks"); i++ {
 			f.Blocks = append(f.Blocks, Block{ID: fmt.Sprint(i), Parent: fmt.Sprint(rapid.IntRange(max(0, i-6), i-1).Draw(t, "parent")),
@@ -85,7 +86,7 @@ func TestShades(t *testing.T) {
 		}
 		before = l
 	}
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		a, b := rapid.Float64Range(1e-9, 1e9).Draw(t, "a"), rapid.Float64Range(1e-9, 1e9).Draw(t, "b")
 		k := classesOf(Axis{Log: rapid.Bool().Draw(t, "log")}, min(a, b), max(a, b))
 		if n := len(k.edges) - 1; !slices.IsSorted(k.edges) || n < 1 || n > 20 || len(k.colours) != n || k.edges[0] > min(a, b)*(1+1e-9) || k.edges[n] < max(a, b)*(1-1e-9) {

@@ -8,6 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/faultline-go/faultline/pkg/check"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -78,7 +79,7 @@ func TestHistorySays(t *testing.T) {
 // TestHistoryRows: of operations that overlap, those of one client are drawn
 // in rows of their own, and no bar covers another.
 func TestHistoryRows(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		h := &history{ops: busyClients(rapid.IntRange(1, 5).Draw(t, "clients"), rapid.IntRange(1, 20).Draw(t, "each"))}
 		h.gather()
 		for i, a := range h.ops {

@@ -7,6 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
 )
 
@@ -48,7 +49,7 @@ func TestRuled(t *testing.T) {
 // TestTickLabels: whatever the range, the numbers along an axis differ, lie in
 // the range, and do not touch.
 func TestTickLabels(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		span := math.Pow(10, rapid.Float64Range(-12, 12).Draw(t, "span"))
 		spec := Axis{Label: "time", Unit: rapid.SampledFrom([]string{"", "s", "h"}).Draw(t, "unit"), Log: rapid.Bool().Draw(t, "log")}
 		low := rapid.SampledFrom([]float64{0, 1, -1, 1e6, -1e6}).Draw(t, "low") * span
@@ -79,7 +80,7 @@ func TestTickLabels(t *testing.T) {
 
 // TestNotes: labels within a plot touch neither each other nor its edge.
 func TestNotes(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		canvas := draw.Canvas{Surface: &draw.SVG{}, Rectangle: draw.Rectangle{Max: draw.Point{X: 300, Y: 200}}}
 		n := &notes{canvas: canvas, style: style(smallSize, ink)}
 		for range rapid.IntRange(1, 25).Draw(t, "labels") {

@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -199,7 +200,7 @@ func TestClockChange(t *testing.T) {
 
 // TestReadingsAnyTrace: readings of nonsense give an answer, too.
 func TestReadingsAnyTrace(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		times := rapid.SliceOfNDistinct(rapid.Int64Range(0, 1000), 1, 20, rapid.ID).Draw(t, "times")
 		slices.Sort(times)
 		var list []reading

@@ -10,6 +10,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -223,7 +224,7 @@ func TestLayout(t *testing.T) {
 // TestAnyTrace draws whatever trace comes, sense or nonsense: no panic, no
 // overlap, a well-formed document that is not too large.
 func TestAnyTrace(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		s := newSceneOf(t)
 		if err := checkLayout(s); err != nil {
 			t.Fatal(err)

@@ -8,6 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/faultline-go/faultline/pkg/check"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -66,7 +67,7 @@ func TestConsistencyLadder(t *testing.T) {
 // TestOrdersExplain replays every order that a check gives: it must keep what
 // it has to keep and give every answer.
 func TestOrdersExplain(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		h := randomHistory(t)
 		m := check.Registers(0)
 		lin, seq := check.Linearizable(m, h), check.Sequential(m, h)

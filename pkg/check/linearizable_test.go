@@ -8,6 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/faultline-go/faultline/pkg/check"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -203,7 +204,7 @@ func TestValuesAgainstTheSearch(t *testing.T) {
 		t.Skip("under -short, rapid draws too few cases for the count at the end")
 	}
 	var count [3]int
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		var history []sim.Operation
 		writes := 0
 		for range rapid.IntRange(0, 9).Draw(t, "operations") {

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/check"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 	"pgregory.net/rapid"
 )
@@ -81,7 +82,7 @@ func TestAtomicBroadcast(t *testing.T) {
 // TestOneOrderPasses lets every process deliver a beginning of one sequence,
 // the correct ones all of it; any swap of two neighbours is then found.
 func TestOneOrderPasses(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		order := "abcdefgh"[:rapid.IntRange(2, 8).Draw(t, "messages")]
 		sequences := []check.Sequence{sequence(0, order, true), sequence(1, order, true)}
 		for range rapid.IntRange(0, 3).Draw(t, "failing") {

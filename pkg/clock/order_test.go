@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -48,7 +49,7 @@ func flip(o Order) Order {
 
 // TestVersionsAreALattice: Merge is the least upper bound, and Compare an order.
 func TestVersionsAreALattice(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		u, v, w := anyVersion(t, "u"), anyVersion(t, "v"), anyVersion(t, "w")
 		same := func(a, b Version) bool { return a.Compare(b) == Equal && slices.Equal(a, b) }
 		if !same(u.Merge(v), v.Merge(u)) || !same(u.Merge(v.Merge(w)), u.Merge(v).Merge(w)) || !same(u.Merge(u), u) {
@@ -74,7 +75,7 @@ func TestVersionsAreALattice(t *testing.T) {
 
 // TestSurvivors: a value is gone if and only if another one has seen it.
 func TestSurvivors(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		var all []Versioned[int]
 		for i := range rapid.IntRange(0, 5).Draw(t, "n") {
 			all = append(all, Versioned[int]{anyVersion(t, "v"), i})

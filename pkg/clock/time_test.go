@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -27,7 +28,7 @@ func TestExchange(t *testing.T) {
 
 // TestTheSpanHoldsTheOffset: for every two delays, to the nanosecond.
 func TestTheSpanHoldsTheOffset(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		least := rapid.Int64Range(0, 1000).Draw(t, "least")
 		there, back := least+rapid.Int64Range(0, 1000).Draw(t, "there"), least+rapid.Int64Range(0, 1000).Draw(t, "back")
 		offset, work := rapid.Int64Range(-1e6, 1e6).Draw(t, "offset"), rapid.Int64Range(0, 1000).Draw(t, "work")
@@ -67,7 +68,7 @@ func TestFilterBelievesTheQuickest(t *testing.T) {
 
 // TestIntersect compares Marzullo's algorithm with trying every point.
 func TestIntersect(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		var all []Interval
 		for range rapid.IntRange(1, 6).Draw(t, "n") {
 			a := rapid.Int64Range(0, 20).Draw(t, "from")

@@ -7,6 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -36,7 +37,7 @@ func detectors() map[string]func(sim.ID) sim.Node {
 func TestCompleteAndAccurate(t *testing.T) {
 	for name, newNode := range detectors() {
 		t.Run(name, func(t *testing.T) {
-			rapid.Check(t, func(t *rapid.T) {
+			rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 				n := rapid.IntRange(3, 7).Draw(t, "n")
 				c := sim.Config{Nodes: n, Seed: rapid.Uint64().Draw(t, "seed"), Link: sim.Link{Latency: sim.Uniform(0, 20*ms)}, Check: true}
 				crashed := make([]time.Duration, n)

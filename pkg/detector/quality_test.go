@@ -7,6 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -53,7 +54,7 @@ func TestQualityByHand(t *testing.T) {
 
 // TestAccuracyIsTheShareOfMoments compares with the opinion at every second.
 func TestAccuracyIsTheShareOfMoments(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		var at []int
 		for s := 0; s < 200; s += rapid.IntRange(1, 30).Draw(t, "gap") {
 			at = append(at, s)

@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -62,7 +63,7 @@ func TestRulesByHand(t *testing.T) {
 // TestPhiReachesItsThresholdAtTheDeadline: a Rule that suspects when φ exceeds
 // Φ must agree with φ, for windows of any content.
 func TestPhiReachesItsThresholdAtTheDeadline(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		a := &Accrual{Threshold: rapid.Float64Range(.1, 12).Draw(t, "threshold"), Window: rapid.IntRange(1, 20).Draw(t, "window"), First: 100 * ms}
 		now := time.Duration(0)
 		for seq := range int64(rapid.IntRange(1, 50).Draw(t, "beats")) {

@@ -11,6 +11,7 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 	"pgregory.net/rapid"
 
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -177,7 +178,7 @@ func (l *timelineOf) flows() map[[2]int]bool {
 // tracks are described before they are used, slices nest, flows pair. Each
 // selected event is there, and each message whose ends are selected is a flow.
 func TestPerfettoObeysTheRules(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		trace := run(t, rapid.Uint64Range(0, 50).Draw(t, "seed"), sim.Recording(rapid.SampledFrom([]int{1, 30, 100000}).Draw(t, "record")))
 		s := anySelection(t)
 		l := readPerfetto(t, written(t, func(w *bytes.Buffer) error { return Perfetto(w, trace, s) }))
@@ -207,7 +208,7 @@ func TestPerfettoObeysTheRules(t *testing.T) {
 }
 
 func TestPerfettoShowsTheTroubles(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		trace := run(t, 1, sim.Everything)
 		l := readPerfetto(t, written(t, func(w *bytes.Buffer) error { return Perfetto(w, trace, sim.Selection{}) }))
 		got := map[string]bool{}

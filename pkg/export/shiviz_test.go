@@ -9,6 +9,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -58,7 +59,7 @@ func equal(a, b logged) bool { return a.host == b.host && a.clock[a.host] == b.c
 // clock counts its events from one on; and one event happened before another
 // exactly if it did so in the run.
 func TestShiVizReadsWhatHappened(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		trace := run(t, rapid.Uint64Range(0, 50).Draw(t, "seed"), sim.Recording(rapid.SampledFrom([]int{1, 30, 100000}).Draw(t, "record")))
 		s := anySelection(t)
 		events, skipped := readShiViz(t, string(written(t, func(w *bytes.Buffer) error { return ShiViz(w, trace, s) })))

@@ -110,7 +110,7 @@ var rules = rapid.Custom(func(t *rapid.T) Rule {
 // TestEveryRuleEnds runs any rule on any connected graph: the sites that know
 // it only grow, and what is reported adds up.
 func TestEveryRuleEnds(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		e := Epidemic{Sites: rapid.IntRange(5, 40).Draw(t, "sites"), Rule: rules.Draw(t, "rule")}
 		graph := rapid.SampledFrom([]sim.Graph{{}, {Kind: sim.Ring, Size: 1}, {Kind: sim.Grid, Size: 3}, {Kind: sim.RandomRegular, Size: 4}}).Draw(t, "graph")
 		seed := rapid.Uint64().Draw(t, "seed")

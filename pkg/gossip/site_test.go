@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -57,7 +58,7 @@ func TestMessagesFollowTheTheory(t *testing.T) {
 // TestAntiEntropyLeavesNobodyOut: under loss, a partition and a crash, whatever
 // the style, all stores agree in the end.
 func TestAntiEntropyLeavesNobodyOut(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		const n = 6
 		c := sim.Config{
 			Nodes: n, Seed: rapid.Uint64().Draw(t, "seed"), Check: true,
@@ -130,7 +131,7 @@ func TestComparisonSettles(t *testing.T) {
 		}
 		return s
 	}
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		a, b := fill(t, "a"), fill(t, "b")
 		if same := slices.Equal(a.Items(), b.Items()); same != (a.Sum() == b.Sum()) {
 			t.Fatalf("equal: %v, sums %x and %x", same, a.Sum(), b.Sum())

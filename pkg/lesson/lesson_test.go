@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/faultline-go/faultline/pkg/chart"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -91,7 +92,7 @@ func TestQuantileLeavesTheOrder(t *testing.T) {
 }
 
 func TestIntervalHoldsTheShare(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		runs := rapid.IntRange(1, 100_000).Draw(t, "runs")
 		share := float64(rapid.IntRange(0, runs).Draw(t, "count")) / float64(runs)
 		low, high := Interval(share, runs)

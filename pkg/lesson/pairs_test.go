@@ -6,6 +6,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -46,7 +47,7 @@ var wait = sim.Exponential(20 * time.Millisecond)
 // TestPairsIsTheTransitiveClosure compares with the closure computed, the slow
 // way, from what the nodes themselves say about each event's cause.
 func TestPairsIsTheTransitiveClosure(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		w := Run(sim.Config{
 			Nodes: rapid.IntRange(2, 5).Draw(t, "nodes"), Seed: rapid.Uint64().Draw(t, "seed"),
 			Link: sim.Link{Latency: sim.Exponential(20 * time.Millisecond), Loss: 0.2, Duplicate: 0.2},

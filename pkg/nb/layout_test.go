@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 func TestMistakesInALayout(t *testing.T) {
@@ -85,7 +87,8 @@ func randomCast(r *rand.Rand) []Actor {
 }
 
 func TestDrawingsStayApartAndInsideTheirShapes(t *testing.T) {
-	for seed := range uint64(300) {
+	first := sample.Seed(t)
+	for seed := first; seed < first+300; seed++ {
 		cast := randomCast(rand.New(rand.NewPCG(seed, 0)))
 		layouts, err := layOut([]moment{{cast: cast}})
 		if err != nil {

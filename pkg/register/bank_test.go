@@ -6,6 +6,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/register"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -38,7 +39,7 @@ func TestMoneyNeverAppearsOnAtomicRegisters(t *testing.T) {
 		t.Skip("under -short, rapid draws too few cases for the count at the end")
 	}
 	paid := 0
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		cash := register.Cash(bank(t, weather(t, 2), atomic).Outputs())
 		if paid += cash; cash > account {
 			t.Fatalf("%d paid out of %d", cash, account)

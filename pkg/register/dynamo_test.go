@@ -9,6 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/faultline-go/faultline/pkg/check"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/register"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -16,7 +17,7 @@ import (
 // TestDynamoAnswersAndConverges: every request that reaches a running server is
 // answered at once, and a while after the last fault all copies are the same.
 func TestDynamoAnswersAndConverges(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		c := weather(t, 0)
 		c.Link.Loss, c.Links = 0, nil
 		c.Link.Duplicate = 0

@@ -89,7 +89,7 @@ func TestAtomicIsLinearizable(t *testing.T) {
 		t.Skip("under -short, rapid draws too few cases for the count at the end")
 	}
 	answered := 0
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		w := run(t, weather(t, 0), 3*time.Second, atomic, busy)
 		history := register.History(w.Outputs())
 		for _, o := range history {
@@ -112,7 +112,7 @@ func TestAtomicIsLinearizable(t *testing.T) {
 // TestAtomicWithOneWriter does the same with a single writer, whose writes
 // have one round.
 func TestAtomicWithOneWriter(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		c := weather(t, 0)
 		c.Clients = c.Nodes
 		w, err := sim.New(c, func(id sim.ID) sim.Node {

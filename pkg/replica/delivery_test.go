@@ -9,6 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/faultline-go/faultline/pkg/clock"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -18,7 +19,7 @@ const ms = time.Millisecond
 // order and any number of times: each is delivered once, after all that its
 // origin had delivered before; in the end nothing waits.
 func TestCausalDelivery(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		var buffers [replicas]*Causal
 		var delivered [replicas][]Stamped
 		for i := range buffers {
@@ -68,7 +69,7 @@ func indices(n int) []int {
 
 // TestConcurrentOperationsCommute: of a set, under any order that is causal.
 func TestConcurrentOperationsCommute(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		var sets [replicas]TagSet
 		var buffers [replicas]*Causal
 		for i := range buffers {
@@ -138,7 +139,7 @@ func drawRequests(t *rapid.T) (requests []sim.Request, sum int64) {
 }
 
 func TestStateReplicasConverge(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		requests, sum := drawRequests(t)
 		w, err := sim.New(trouble(rapid.Uint64().Draw(t, "seed"), requests), func(sim.ID) sim.Node {
 			return &StateReplica[PNCounter]{Every: 100 * ms, Update: func(env sim.Env, c PNCounter, request any) PNCounter {
@@ -163,7 +164,7 @@ func TestStateReplicasConverge(t *testing.T) {
 }
 
 func TestOpReplicasConverge(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		requests, _ := drawRequests(t)
 		w, err := sim.New(trouble(rapid.Uint64().Draw(t, "seed"), requests), func(sim.ID) sim.Node {
 			n := uint64(0)
@@ -204,7 +205,7 @@ func TestAnOperationTwiceIsNot(t *testing.T) {
 }
 
 func TestInboxTakesEachOnce(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		var b Inbox
 		taken := map[[2]uint64]bool{}
 		for range rapid.IntRange(0, 60).Draw(t, "parcels") {

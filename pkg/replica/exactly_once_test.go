@@ -6,6 +6,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -63,7 +64,7 @@ func init() { sim.Messages(deposit{}, account{}, Outbox{}) }
 
 // TestExactlyOnceEffects: ten deposits, losses, copies and crashes at both ends.
 func TestExactlyOnceEffects(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		c := sim.Config{Nodes: 2, Seed: rapid.Uint64().Draw(t, "seed"), Check: true, Link: sim.Link{Latency: sim.Exponential(30 * ms), Loss: .4, Duplicate: .3}}
 		for at := time.Duration(0); at < 2*time.Second; {
 			at += time.Duration(rapid.IntRange(20, 500).Draw(t, "gap")) * ms

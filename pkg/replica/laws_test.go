@@ -8,6 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/faultline-go/faultline/pkg/clock"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -29,10 +30,9 @@ func history[T Joinable[T]](t *rapid.T, start T, update func(t *rapid.T, state T
 	return states
 }
 
-// laws are those of a join, and that a history's states survive it.
-func laws[T Joinable[T]](t *testing.T, start T, update func(t *rapid.T, state T, at sim.ID) T) {
-	t.Helper()
-	rapid.Check(t, func(t *rapid.T) {
+// laws returns the property that Merge is a join, and that a history's states survive it.
+func laws[T Joinable[T]](start T, update func(t *rapid.T, state T, at sim.ID) T) func(*rapid.T) {
+	return func(t *rapid.T) {
 		states := history(t, start, update)
 		a, b, c := states[0], states[1], states[2]
 		before := fmt.Sprintf("%+v", states)
@@ -50,34 +50,34 @@ func laws[T Joinable[T]](t *testing.T, start T, update func(t *rapid.T, state T,
 		if after := fmt.Sprintf("%+v", states); after != before {
 			t.Fatalf("a method changed its receiver: %s, then %s", before, after)
 		}
-	})
+	}
 }
 
 func TestGCounterLaws(t *testing.T) {
-	laws(t, GCounter{}, func(t *rapid.T, c GCounter, at sim.ID) GCounter {
+	rapid.Check(sample.Seeded(t), laws(GCounter{}, func(t *rapid.T, c GCounter, at sim.ID) GCounter {
 		return c.Add(at, rapid.Uint64Range(0, 5).Draw(t, "n"))
-	})
+	}))
 }
 
 func TestPNCounterLaws(t *testing.T) {
-	laws(t, PNCounter{}, func(t *rapid.T, c PNCounter, at sim.ID) PNCounter {
+	rapid.Check(sample.Seeded(t), laws(PNCounter{}, func(t *rapid.T, c PNCounter, at sim.ID) PNCounter {
 		return c.Add(at, rapid.Int64Range(-5, 5).Draw(t, "n"))
-	})
+	}))
 }
 
 var names = rapid.SampledFrom([]string{"a", "b", "c"})
 
 func TestORSetLaws(t *testing.T) {
-	laws(t, ORSet{}, func(t *rapid.T, s ORSet, at sim.ID) ORSet {
+	rapid.Check(sample.Seeded(t), laws(ORSet{}, func(t *rapid.T, s ORSet, at sim.ID) ORSet {
 		if rapid.Bool().Draw(t, "add") {
 			return s.Add(at, names.Draw(t, "element"))
 		}
 		return s.Remove(names.Draw(t, "element"))
-	})
+	}))
 }
 
 func TestLWWMapLaws(t *testing.T) {
-	laws(t, LWWMap{}, func(t *rapid.T, m LWWMap, at sim.ID) LWWMap {
+	rapid.Check(sample.Seeded(t), laws(LWWMap{}, func(t *rapid.T, m LWWMap, at sim.ID) LWWMap {
 		now := rapid.Uint64Range(0, 5).Draw(t, "now")
 		if rapid.Bool().Draw(t, "delete") {
 			m, _ = m.Delete(names.Draw(t, "key"), now, at)
@@ -85,7 +85,7 @@ func TestLWWMapLaws(t *testing.T) {
 			m, _ = m.Write(names.Draw(t, "key"), rapid.StringN(0, 2, -1).Draw(t, "value"), now, at)
 		}
 		return m
-	})
+	}))
 }
 
 // spec is the observed-remove set as the paper has it: additions with tags, and
@@ -119,7 +119,7 @@ func (s spec) contains(element string) bool {
 // TestORSetIsTheSpecification drives the set without tombstones, the one with
 // them, and the operation-based one with everything delivered at once.
 func TestORSetIsTheSpecification(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		var sets [replicas]ORSet
 		var specs [replicas]spec
 		for range rapid.IntRange(0, 25).Draw(t, "steps") {

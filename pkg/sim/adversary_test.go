@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 func asynchronous(fair uint64) Timing { return Timing{Model: Asynchronous, Fair: fair} }
@@ -203,7 +205,7 @@ func TestFairnessIsCheckedWithoutAnAdversary(t *testing.T) {
 // Whatever an adversary does, with every other fault, its schedule repeats
 // the run without it.
 func TestAnAdversarysRunReplaysWithoutIt(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		c := richConfig(rapid.Uint64Range(0, 50).Draw(t, "seed"))
 		c.Timing = asynchronous(uint64(rapid.SampledFrom([]int{0, 1000}).Draw(t, "fair")))
 		c.Decisions = nil

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"pgregory.net/rapid"
+
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 func Test50PPMIsExactly432SecondsADay(t *testing.T) {
@@ -34,7 +36,7 @@ func anyClock(t *rapid.T) clock {
 
 // when(e) is the first moment at which elapsed shows at least e.
 func TestWhenIsTheInverseOfElapsed(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		c := anyClock(t)
 		e := c.local + rapid.OneOf(rapid.Int64Range(1, 1000), rapid.Int64Range(1, int64(longest))).Draw(t, "after")
 		at := c.when(e)
@@ -48,7 +50,7 @@ func TestWhenIsTheInverseOfElapsed(t *testing.T) {
 }
 
 func TestElapsedIsTheFormulaOfItsComment(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		c := anyClock(t)
 		at := c.true_ + rapid.Int64Range(0, int64(longest)).Draw(t, "later")
 		sum := new(big.Int).Mul(big.NewInt(at-c.true_), big.NewInt(billion+c.rate))
@@ -61,7 +63,7 @@ func TestElapsedIsTheFormulaOfItsComment(t *testing.T) {
 }
 
 func TestManyTinyReanchorsAccumulateNoError(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		c := anyClock(t)
 		moved, at := c, c.true_
 		for range 200 {
@@ -79,7 +81,7 @@ func TestManyTinyReanchorsAccumulateNoError(t *testing.T) {
 }
 
 func TestElapsedNeverRunsBackwards(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		c := anyClock(t)
 		at, shown := c.true_, c.elapsed(c.true_)
 		for range 50 {

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"pgregory.net/rapid"
+
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 type (
@@ -76,7 +78,7 @@ func anyAll(t *rapid.T) all {
 func shown(v any) string { return fmt.Sprintf("%T%+v", v, v) }
 
 func TestDecodeUndoesEncode(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		v := anyAll(t)
 		name, data, err := Encode(v)
 		if err != nil {
@@ -93,7 +95,7 @@ func TestDecodeUndoesEncode(t *testing.T) {
 }
 
 func TestEqualValuesGiveEqualBytesAndOthersDoNot(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		a, b := anyAll(t), anyAll(t)
 		again := a
 		again.Map, again.Set = map[int]inner{}, map[string]nought{}

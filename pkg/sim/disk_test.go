@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 // model is a disk as its contract says it: values, and logs by index.
@@ -50,7 +52,7 @@ func (m model) differs(d Stored) string {
 
 // After a crash everything synced is there, and a prefix of the later writes.
 func TestDiskFollowsItsContract(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		var d disk
 		m := model{map[string]int{}, map[string][]int{}, map[string]int{}}
 		history := []model{m.clone()} // since the last sync

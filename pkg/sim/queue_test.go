@@ -6,12 +6,14 @@ import (
 	"time"
 
 	"pgregory.net/rapid"
+
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 // The queue gives its entries as a stably sorted list would, also when the
 // head is put back with a later time, as re-armed timers are.
 func TestQueueIsASortedList(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		q := newQueue(0)
 		var list []entry
 		seq := uint64(0)

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"pgregory.net/rapid"
+
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 // anyConfig is a valid Config with anything in it.
@@ -40,7 +42,7 @@ func wantSameSchedule(t *rapid.T, c Config) {
 }
 
 func TestASavedScheduleIsTheSameConfig(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		wantSameSchedule(t, anyConfig(t))
 		rich := richConfig(rapid.Uint64().Draw(t, "seed"))
 		rich.Names = rapid.SliceOfN(rapid.String(), 0, 6).Draw(t, "names")
@@ -65,7 +67,7 @@ func TestASavedScheduleIsTheSameConfig(t *testing.T) {
 }
 
 func TestDurationsAndMessageNamesReadBack(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		type words struct {
 			D  time.Duration
 			M  MessageName

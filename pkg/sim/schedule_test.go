@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"pgregory.net/rapid"
+
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 // wantReplay saves the world's schedule, loads it, runs it in a new world and
@@ -66,7 +68,7 @@ func TestImperativeFaultsReplayAtTies(t *testing.T) {
 		}
 		return echo(id)
 	}
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		id := rapid.Map(rapid.IntRange(0, nodes-1), func(i int) ID { return ID(i) })
 		c := Config{Nodes: nodes, Seed: rapid.Uint64Range(0, 50).Draw(t, "seed"), Record: Everything, Link: Link{Loss: 0.1, Duplicate: 0.3}}
 		if rapid.Bool().Draw(t, "latency") {
@@ -103,7 +105,7 @@ func TestImperativeFaultsReplayAtTies(t *testing.T) {
 }
 
 func TestFutureFaultsHappenAsIfTheyWereInTheConfig(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		c := richConfig(rapid.Uint64().Draw(t, "seed"))
 		applied, err := New(c, richNode)
 		if err != nil {
@@ -166,7 +168,7 @@ func TestAFaultOfAStepHappensJustBeforeIt(t *testing.T) {
 // A shrinker moves and drops faults; then a step may come earlier or later
 // than the time that was recorded with it. Time must not jump.
 func TestTimeNeverRunsBackwardsWhateverTheSchedule(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		c := Config{Nodes: 4, Record: Everything, Link: Link{Latency: Uniform(0, 5*ms)}}
 		for range rapid.IntRange(0, 8).Draw(t, "faults") {
 			f := anyFault(t, ID(rapid.IntRange(0, 3).Draw(t, "node")))

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"pgregory.net/rapid"
+
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 func stampsOf(t interface{ Fatal(...any) }, trace *Trace) []Stamp {
@@ -54,7 +56,7 @@ func ofProcess(e Event) bool {
 }
 
 func TestStampsAreTheHappenedBeforeRelation(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		c := richConfig(rapid.Uint64().Draw(t, "seed"))
 		c.Record = Recording(rapid.SampledFrom([]int{1 << 20, 150}).Draw(t, "record"))
 		w, err := New(c, richNode)

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"pgregory.net/rapid"
+
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 // fires runs one node whose Start is given and outputs each timer's name.
@@ -152,7 +154,7 @@ func TestACrashClearsAllTimers(t *testing.T) {
 // Whatever a node does with its timers, they fire as a plain list of names
 // and times says.
 func TestTimersFollowAModel(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		type act struct {
 			at, after int
 			name      string

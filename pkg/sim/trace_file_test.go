@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"pgregory.net/rapid"
+
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 // hidden is what no file can hold in full.
@@ -81,7 +83,7 @@ func forms(t interface{ Fatal(...any) }, trace *Trace) [3]string {
 // bytes; all but the values are equal as Go values, and so are those of
 // registered and basic types.
 func TestATraceReadsBack(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		trace := anyTrace(t)
 		want := forms(t, trace)
 		for i := range 2 {

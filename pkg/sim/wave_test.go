@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"pgregory.net/rapid"
+
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 // The triangle, in rationals, rounded towards 0.
@@ -26,7 +28,7 @@ func triangle(amplitude, period, phase, t int64) int64 {
 }
 
 func TestTheWaveIsATriangleToTheNanosecond(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		amplitude := rapid.OneOf(rapid.Int64Range(1, 1000), rapid.Int64Range(1, int64(longest/8))).Draw(t, "amplitude")
 		period := rapid.Int64Range(8*amplitude, int64(longest)).Draw(t, "period")
 		w := wave{amplitude, period, rapid.Int64Range(0, period-1).Draw(t, "phase")}
@@ -72,7 +74,7 @@ func TestPhasesAreUniform(t *testing.T) {
 }
 
 func TestAClockWithAWaveNeverRunsBackwards(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		amplitude := rapid.Int64Range(1, 1_000_000).Draw(t, "amplitude")
 		law := Clock{Wave: time.Duration(amplitude), Period: time.Duration(8 * amplitude), Rate: -fastest}
 		c := newClock(law, NewRand(rapid.Uint64().Draw(t, "seed")))

@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -72,7 +73,7 @@ func (g *hashed) Round(env sim.Env, r int, in []sim.Received) {
 
 // TestEveryProtocolIsDefeated by a third: random protocols, and OM(m).
 func TestEveryProtocolIsDefeated(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		rounds, seed := rapid.IntRange(1, 4).Draw(t, "rounds"), rapid.Uint64().Draw(t, "seed")
 		p := Protocol{Name: "drawn", Rounds: rounds, General: func(o Order) sim.RoundNode {
 			return &hashed{rounds: rounds, seed: seed, heard: string(o)}
@@ -89,7 +90,7 @@ func TestEveryProtocolIsDefeated(t *testing.T) {
 // TestTraitorsPlayTheirPart: the loyal ones of two neighbouring scenes do in both
 // what they do in the ring, so that the lieutenant who is in both does the same.
 func TestTraitorsPlayTheirPart(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		n := rapid.IntRange(3, 7).Draw(t, "generals")
 		seed := rapid.Uint64().Draw(t, "seed")
 		p := Protocol{Name: "drawn", Rounds: 3, General: func(o Order) sim.RoundNode {

@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 // proves fails the test unless the chain is the argument that it claims to be.
@@ -28,7 +30,7 @@ func proves(t rapid.TB, p Protocol, c Chain) {
 }
 
 func TestChainsOfRandomTables(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		p := table(rapid.IntRange(1, 12).Draw(t, "rounds"), rapid.Uint64().Draw(t, "seed"))
 		c, err := Reason(p)
 		if err != nil {

@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 // table is a protocol that decides by a table with an entry for each view; the
@@ -52,7 +54,7 @@ func defeated(t testing.TB, p Protocol) Battle {
 }
 
 func TestRandomTablesAreDefeated(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		p := table(rapid.IntRange(1, 4).Draw(t, "rounds"), rapid.Uint64().Draw(t, "seed"))
 		b, err := Defeat(p)
 		if err != nil {

@@ -3,13 +3,14 @@ package twogenerals
 import (
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 	"pgregory.net/rapid"
 )
 
 // TestTheWorldAgreesWithTheBattle plays battles both ways.
 func TestTheWorldAgreesWithTheBattle(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		rounds, seed := rapid.IntRange(1, 6).Draw(t, "rounds"), rapid.Uint64().Draw(t, "seed")
 		p := table(rounds, seed)
 		key := 0

@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 // anyBattle is one of RandomAttack's.
@@ -19,7 +21,7 @@ func anyBattle(t *rapid.T) Battle {
 // TestLevelsDifferByAtMostOne is Lemma 5.3's claim, and §5.2.2's definition: a
 // level is 1 more than the highest of the other's levels that one has heard of.
 func TestLevelsDifferByAtMostOne(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		b := anyBattle(t)
 		a, c := b.Views[A].Level(), b.Views[B].Level()
 		if a-c > 1 || c-a > 1 {
@@ -47,7 +49,7 @@ func TestLevelsDifferByAtMostOne(t *testing.T) {
 // TestRandomAttackKeepsItsWord: they disagree only if both want to and the key
 // is the larger of two different levels.
 func TestRandomAttackKeepsItsWord(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		b := anyBattle(t)
 		a, c := b.Views[A].Level(), b.Views[B].Level()
 		both := b.Wants == [2]bool{true, true}
@@ -87,7 +89,7 @@ func TestWorstIsOneInKeys(t *testing.T) {
 // at most the worst chance of disagreement times the lower level (Varghese and
 // Lynch 1996: at most the level; here the rule reaches it).
 func TestLivenessOverUnsafety(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		b := anyBattle(t)
 		p, level := b.Protocol, min(b.Views[A].Level(), b.Views[B].Level())
 		got := p.Chances([2]bool{true, true}, b.Caught).Both

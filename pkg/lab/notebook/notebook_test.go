@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 // saved is a notebook as Jupyter saves it, with all kinds of cells and
@@ -235,7 +237,7 @@ func TestWriteKeepsThePermissions(t *testing.T) {
 
 // Whatever text a cell holds, it comes back.
 func TestAnyTextComesBack(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		source := rapid.String().Draw(t, "source")
 		output := rapid.String().Draw(t, "output")
 		n := &Notebook{FormatMinor: 5, Cells: []*Cell{{

@@ -23,7 +23,7 @@ import (
 // commands stand between the declarations. One function of each file is also read as
 // the code below %%. With -tags full it takes every file instead of a sample.
 func TestRealFilesKeepTheirSyntaxTrees(t *testing.T) {
-	const seed = 1
+	seed := sample.Seed(t)
 	random := rand.New(rand.NewPCG(seed, 0))
 	doubtful := 0
 	for _, path := range goFiles(t) {

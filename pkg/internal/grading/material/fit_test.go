@@ -243,7 +243,8 @@ func compareDamaged(t *testing.T, path string, today added.Reader) {
 		"OK", "hold", "type (\n", "func (OK) M() {}\n", "//go:embed x\n", "var hold, OK = 1, 2\n", "type OK[T any] int\n", "/*line a:99*/",
 		"// func (Spare) M() {\n", "const ()\n", "func () M()\n", "var low, weights int\n", "`"}
 	adapted := 0
-	for seed := range uint64(sample.Size(4000)) {
+	first := sample.Seed(t)
+	for seed := first; seed < first+uint64(sample.Size(4000)); seed++ {
 		random := rand.New(rand.NewPCG(seed, 0))
 		n := read(t, path)
 		for range 1 + random.IntN(3) {

@@ -4,13 +4,16 @@ import (
 	"math/rand/v2"
 	"testing"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 // A grade must be known exactly if no mark of an open answer could change it, and must then be
 // what the checks alone would give if they had awarded the marks.
 func TestWrittenAnswersCountLikePointsOfTheChecks(t *testing.T) {
 	deadline := time.Date(2026, 11, 3, 23, 59, 0, 0, time.UTC)
-	for seed := range uint64(2000) {
+	first := sample.Seed(t)
+	for seed := first; seed < first+2000; seed++ {
 		random := rand.New(rand.NewPCG(seed, 0))
 		rules := Rules{Students: []string{"ann"}, PercentPerDay: 20, Now: deadline}
 		rules.Exercises = []Exercise{{Name: "04y-cuts", Points: 10, Deadline: deadline}}

@@ -71,7 +71,8 @@ func kruskal(works []Work, programs []*program) (forest []Pair) {
 
 func TestLinksEqualThoseOfAllPairs(t *testing.T) {
 	for _, edits := range []int{0, 1, 3, 10, 29} {
-		for seed := range uint64(sample.Size(8)) {
+		for i := range uint64(sample.Size(8)) {
+			seed := sample.Seed(t) + i
 			class := randomClass(seed, 80, edits)
 			programs := prepare(class, nil)
 			got, want := links(class, programs), kruskal(class, programs)

@@ -7,6 +7,8 @@ import (
 	"gonum.org/v1/gonum/stat"
 	"gonum.org/v1/gonum/stat/distuv"
 	"pgregory.net/rapid"
+
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 func TestZ95(t *testing.T) {
@@ -26,7 +28,7 @@ func TestRankIsExactForDecimalShares(t *testing.T) {
 }
 
 func TestQuantileAgainstGonum(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		values := rapid.SliceOfN(rapid.Float64(), 1, 200).Draw(t, "values")
 		slices.Sort(values)
 		p := float64(rapid.IntRange(0, 1024).Draw(t, "p")) / 1024 // gonum's rounding errors move the rank of other shares

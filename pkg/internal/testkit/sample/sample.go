@@ -7,6 +7,7 @@ import (
 	"flag"
 	"os"
 	"strconv"
+	"sync"
 	"testing"
 )
 
@@ -68,8 +69,8 @@ func Size(n int) int {
 	return n / period
 }
 
-// Seed returns the first seed for a test of a correct protocol, which every seed must
-// pass. It is FAULTLINE_SEED, or 1 if that is not set. The test's log names it.
+// Seed returns the first seed for a random test, which every seed must pass. It is
+// FAULTLINE_SEED, or 1 if that is not set. The test's log names it.
 func Seed(t testing.TB) uint64 {
 	t.Helper()
 	text := os.Getenv("FAULTLINE_SEED")
@@ -82,4 +83,19 @@ func Seed(t testing.TB) uint64 {
 	}
 	t.Logf("to repeat these runs, set FAULTLINE_SEED=%d", first)
 	return first
+}
+
+var seeding sync.Once // rapid has one seed for the whole test program
+
+// Seeded makes package rapid begin at [Seed], unless -rapid.seed gives another seed, and returns t.
+// Every property test passes its result to rapid.Check, which would otherwise choose a random seed.
+func Seeded(t *testing.T) *testing.T {
+	t.Helper()
+	first := strconv.FormatUint(Seed(t), 10)
+	seeding.Do(func() {
+		if f := flag.Lookup("rapid.seed"); f != nil && f.Value.String() == "0" {
+			_ = f.Value.Set(first) // it takes any number
+		}
+	})
+	return t
 }

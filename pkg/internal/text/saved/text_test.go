@@ -8,6 +8,8 @@ import (
 	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/unicode"
 	"pgregory.net/rapid"
+
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 )
 
 var encodings = map[string]encoding.Encoding{
@@ -43,7 +45,7 @@ func TestOneAccentSurvivesAnywhere(t *testing.T) {
 
 func TestUTF8IsNeverChanged(t *testing.T) {
 	part := rapid.OneOf(rapid.String(), rapid.Just("<meta charset=koi8-r>"), rapid.Just(strings.Repeat("é→𝄞", 113)))
-	rapid.Check(t, func(t *rapid.T) {
+	rapid.Check(sample.Seeded(t), func(t *rapid.T) {
 		file := strings.Join(rapid.SliceOf(part).Draw(t, "parts"), "")
 		if text, guessed := Text([]byte(file)); string(text) != strings.TrimPrefix(file, "\ufeff") || guessed {
 			t.Errorf("%q became %q, guessed: %v", file, text, guessed)

@@ -1,11 +1,12 @@
 import assert from "node:assert/strict";
+import process from "node:process";
 import { test } from "node:test";
 import { isFree, keptInside, nearestRoom } from "./room.js";
 
 const frame = { x: 0, y: 0, width: 340, height: 300 };
 
 test("labels that want the same places all find room in the frame", () => {
-  let state = 1;
+  let state = Number(process.env.FAULTLINE_SEED ?? 1);
   const random = (/** @type {number} */ below) => (state = (state * 48271) % 2147483647) % below;
   for (let round = 0; round < 50; round++) {
     /** @type {import("./room.js").Box[]} */ const taken = [];
