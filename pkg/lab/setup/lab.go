@@ -81,19 +81,22 @@ func Lab(ctx context.Context, h Home, opt LabOptions, out io.Writer) error {
 	report := h.newReporter(out)
 	if opt.SetUp {
 		// A wrong address is refused before the wait. The port is chosen after it, when it is needed.
-		if _, err := choosePort(opt.IP, opt.Port); err != nil {
+		_, release, err := choosePort(opt.IP, opt.Port)
+		if err != nil {
 			return err
 		}
+		release()
 		stopSetup, err := h.startSetup(ctx, report, opt.Instructor)
 		if err != nil {
 			return err
 		}
 		defer stopSetup()
 	}
-	port, err := choosePort(opt.IP, opt.Port)
+	port, release, err := choosePort(opt.IP, opt.Port)
 	if err != nil {
 		return err
 	}
+	defer release()
 	cmd := h.labCommand(ctx, opt, port)
 	out = &labOutput{report: report, out: out}
 	cmd.Stdout, cmd.Stderr = out, out
@@ -118,6 +121,7 @@ func Lab(ctx context.Context, h Home, opt LabOptions, out io.Writer) error {
 	if err := waitReady(ctx, origin(opt.IP, port), ready, ended); err != nil {
 		return err
 	}
+	release()
 	announce(opt, port, out)
 	err = <-ended
 	if ctx.Err() != nil {

@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/faultline-go/faultline/pkg/internal/testkit/freeport"
 )
 
 func listen(t *testing.T) net.Listener {
@@ -21,12 +23,41 @@ func TestTakenPort(t *testing.T) {
 	l := listen(t)
 	defer l.Close()
 	taken := l.Addr().(*net.TCPAddr).Port
-	_, err := choosePort(thisMachine, taken)
+	_, _, err := choosePort(thisMachine, taken)
 	oneSentence(t, err, "is taken", "choose another with --port")
-	_, err = choosePort(thisMachine, 70000)
+	_, _, err = choosePort(thisMachine, 70000)
 	oneSentence(t, err, "--port is 70000", "1 to 65535")
-	if port, err := choosePort(thisMachine, 0); err != nil || port == 0 {
-		t.Errorf("no port asked for gives %d, %v", port, err)
+}
+
+// Neither lab's JupyterLab listens yet when the other one chooses.
+func TestLabsThatStartTogetherChooseDifferentPorts(t *testing.T) {
+	choose := func() int {
+		port, release, err := choosePort(thisMachine, 0)
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(release)
+		return port
+	}
+	if first, second := choose(), choose(); first == second {
+		t.Errorf("both have chosen port %d", first)
+	}
+}
+
+func TestAChosenPortIsKeptForJupyterLab(t *testing.T) {
+	port, err := freeport.Find()
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, release, err := choosePort(thisMachine, port)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer release()
+	_, _, err = choosePort(thisMachine, port)
+	oneSentence(t, err, "is taken")
+	if err := tryPort(thisMachine, port); err != nil {
+		t.Errorf("JupyterLab could not listen: %v", err)
 	}
 }
 
