@@ -92,4 +92,5 @@ func ExampleSearch() {
 	//      1.0134s        ▲ starts          │                 │
 	//      1.0247s        │◀─Ask{}──────────●                 │
 	//      1.0345s        ●─Grant{}────────▶│                 │
+	// Signs: ○ timer
 }

@@ -81,6 +81,7 @@ func ExampleStates() {
 	//          2ms         ●─Receipt{1}──────…    │ (in flight)
 	//          3ms         │◀─Pay{1 10}───────────●
 	//          3ms         ●─Receipt{1}──────…    │ (in flight)
+	// Signs: ○ timer
 	// holds in all 209 states (549 transitions) of 2 processes with timers ≤ 5, losses ≤ 3, nothing else
 	//   assumes that nodes depend only on the contents of their fields, not on package variables, addresses or map order
 	//   assumes that no two states have the same 64-bit fingerprint

@@ -123,4 +123,5 @@ func Example() {
 	//      358.6ms            ●─Answer{2 0}────────────────▶│
 	//      358.6ms            │                             ◆ Return{2 0}
 	//      642.4ms            │                             ○ think
+	// Signs: ○ timer, ◆ output, ▪ write to disk
 }

@@ -20,7 +20,7 @@ import (
 // arrow that ends in ✗ and the reason. A message that is in flight at the end of the trace is
 // drawn when it is sent, unless the trace is a selection. Duplicates and syncs get no lines.
 // The diagram has at most rows events and is at most width characters wide, and it says what
-// was left out.
+// was left out. A legend below it explains the signs that come without a verb.
 func Ladder(w io.Writer, t *sim.Trace, rows, width int) error {
 	if err := recorded(t); err != nil {
 		return err
@@ -39,8 +39,34 @@ func Ladder(w io.Writer, t *sim.Trace, rows, width int) error {
 	for _, e := range events[left:] {
 		b.WriteString(strings.TrimRight(l.row(e), " ") + "\n")
 	}
+	b.WriteString(legend(events[left:], width))
 	_, err := io.WriteString(w, b.String())
 	return err
+}
+
+// legend explains the signs of these events, in lines of at most width characters.
+func legend(events []entry, width int) string {
+	var lines []string
+	for _, sign := range []struct {
+		kind sim.EventKind
+		text string
+	}{
+		{sim.EventTimer, "○ timer"}, {sim.EventOutput, "◆ output"}, {sim.EventNote, "» note"},
+		{sim.EventWrite, "▪ write to disk"}, {sim.EventClock, "◷ change of clock"},
+	} {
+		if !slices.ContainsFunc(events, func(e entry) bool { return e.Kind == sign.kind }) {
+			continue
+		}
+		if last := len(lines) - 1; last >= 0 && len([]rune(lines[last]+", "+sign.text)) <= width {
+			lines[last] += ", " + sign.text
+		} else {
+			lines = append(lines, "Signs: "+sign.text)
+		}
+	}
+	if lines == nil {
+		return ""
+	}
+	return strings.Join(lines, "\n") + "\n"
 }
 
 const timeWidth = 12

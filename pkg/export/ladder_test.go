@@ -32,11 +32,12 @@ func TestLadder(t *testing.T) {
          5ms            ✗ crashes                     │
          6ms            ·                             ◆ done
          7ms            ·                             ◆ Vote{Term:3}
+Signs: ◆ output
 `
 	if got := ladderOf(t, trace, 10); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
-	if got := ladderOf(t, trace, 2); !strings.Contains(got, "earlier events are left out") || strings.Count(got, "\n") != 4 {
+	if got := ladderOf(t, trace, 2); !strings.Contains(got, "earlier events are left out") || strings.Count(got, "\n") != 5 {
 		t.Errorf("two rows:\n%s", got)
 	}
 }
@@ -63,6 +64,25 @@ func TestLadderDatesMessagesAndShowsThoseInFlight(t *testing.T) {
 	trace.Events, trace.Dropped = trace.Events[1:], 1
 	if got := ladderOf(t, trace, 10); !strings.Contains(got, "(sent earlier)") {
 		t.Errorf("without its send, the first message is not dated:\n%s", got)
+	}
+}
+
+func TestLadderExplainsTheSignsThatItDraws(t *testing.T) {
+	trace := &sim.Trace{Names: []string{"ann"}}
+	for i, kind := range []sim.EventKind{sim.EventClock, sim.EventTimer, sim.EventWrite, sim.EventNote, sim.EventOutput} {
+		trace.Events = append(trace.Events, sim.Event{Step: uint64(i + 1), Kind: kind, Peer: -1, Text: "x"})
+	}
+	for rows, want := range map[int]string{
+		5: "\nSigns: ○ timer, ◆ output, » note, ▪ write to disk, ◷ change of clock\n",
+		3: "\nSigns: ◆ output, » note, ▪ write to disk\n",
+	} {
+		if got := ladderOf(t, trace, rows); !strings.HasSuffix(got, want) {
+			t.Errorf("%d rows end without%s%s", rows, want, got)
+		}
+	}
+	var narrow strings.Builder
+	if err := Ladder(&narrow, trace, 5, 24); err != nil || !strings.HasSuffix(narrow.String(), "\nSigns: ▪ write to disk\nSigns: ◷ change of clock\n") {
+		t.Errorf("the narrowest diagram (%v):\n%s", err, &narrow)
 	}
 }
 

@@ -95,4 +95,5 @@ func Example() {
 	//          7ms            │                             ◆ leader                      │
 	//          8ms            ●─Grant{}──────────────────────────────────────────────────▶│
 	//          8ms            │                             │                             ◆ leader
+	// Signs: ○ timer, ◆ output
 }

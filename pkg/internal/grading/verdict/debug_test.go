@@ -165,7 +165,8 @@ func TestTheTextDiagramShowsNoInternalsOfTheCheck(t *testing.T) {
 func TestADiagramEndsWithTheOffendingMessage(t *testing.T) {
 	sample.Slow(t)
 	failure := firstFailure(t, debugSolution(t, "00c-warm-up", `env.CancelTimer("retry")`, ""))
-	if last := failure.Lines[len(failure.Lines)-1]; !strings.Contains(last, "800ms") || !strings.Contains(last, "Ping{") {
+	const legend = 1
+	if last := failure.Lines[len(failure.Lines)-1-legend]; !strings.Contains(last, "800ms") || !strings.Contains(last, "Ping{") {
 		t.Errorf("the diagram lacks the Ping of %q:\n%s", failure.Message, strings.Join(failure.Lines, "\n"))
 	}
 }
