@@ -17,14 +17,22 @@ import (
 
 var (
 	answerLabel  = regexp.MustCompile(`(?i)^[\s*]*your answer\s*:?`)
-	optionLetter = regexp.MustCompile(`^\(?([a-z])(?:[.): –—-]+(.*))?$`)
+	optionLetter = regexp.MustCompile(`^(?:(?:option|answer|choice|letter):? )?\(?([a-z])(?:[.): –—-]+(.*))?$`)
 	numberStart  = regexp.MustCompile(`^(?:about |[~≈] ?)?([+-]?) ?([\d.,' ]*\d)[.,]? ?(?:more\b ?)?(.*)$`)
 	// Digits may be grouped in threes, by a separator that is not the decimal one.
 	withPoint = regexp.MustCompile(`^(\d*|[1-9]\d{0,2}([,' ]\d{3})+)(\.\d+)?$`)
 	withComma = regexp.MustCompile(`^(\d*|[1-9]\d{0,2}([.' ]\d{3})+),\d+$`)
 	// These words change what a number means, unlike the name of what is counted.
 	measure = regexp.MustCompile(`%|\b(percent|m?s|h|k|(milli)?sec(ond)?s?|(min|minute|hour|day|megabyte|third|dozen|hundred|thousand|[mb]illion)s?)\b`)
-	hedge   = regexp.MustCompile(`[^a-z ]|\b(or|and|to|than|not|maybe)\b`)
+	// These make it a guess, a fraction or a difference.
+	hedge = regexp.MustCompile(`[^a-z ]|\b(or|and|to|than|not|maybe|fewer|less|minus|plus|negative|few|many|much|twice|half|halves|(quarter|fourth|fifth|tenth)s?)\b|` +
+		`\b(low|high|short|long|small|larg|bigg|great)er$`)
+
+	ones = strings.Fields("zero one two three four five six seven eight nine ten " +
+		"eleven twelve thirteen fourteen fifteen sixteen seventeen eighteen nineteen")
+	tens       = strings.Fields("twenty thirty forty fifty sixty seventy eighty ninety")
+	numberWord = regexp.MustCompile(`\b(?:(` + strings.Join(tens, "|") + `)(?:[ -](` + strings.Join(ones[1:10], "|") + `))?|(` +
+		strings.Join(ones, "|") + `))\b`)
 )
 
 // longestAnswer is the number of characters of an answer that are read.
@@ -57,9 +65,24 @@ func parseOption(answer string, options []string) (int, error) {
 	return 0, fmt.Errorf("it is not one of the options: give one letter from A to %s", letterOf(len(options)-1))
 }
 
-// parseNumber reads a number with a decimal point or comma, followed by an optional unit.
+// inDigits replaces the words for 0 to 99 in a text that has no digits.
+func inDigits(text string) string {
+	if strings.ContainsAny(text, "0123456789") {
+		return text
+	}
+	return numberWord.ReplaceAllStringFunc(text, func(word string) string {
+		m := numberWord.FindStringSubmatch(word)
+		value := max(slices.Index(ones, m[2]+m[3]), 0)
+		if m[1] != "" {
+			value += 20 + 10*slices.Index(tens, m[1])
+		}
+		return strconv.Itoa(value)
+	})
+}
+
+// parseNumber reads a number in words or with a decimal point or comma, followed by an optional unit.
 func parseNumber(answer string, units []string) (float64, error) {
-	m := numberStart.FindStringSubmatch(fold(answer))
+	m := numberStart.FindStringSubmatch(inDigits(fold(answer)))
 	if m == nil || strings.ContainsAny(m[3], "0123456789") {
 		return 0, errors.New("it is not a number: type one number in digits, such as 12 or 1.5")
 	}

@@ -53,7 +53,7 @@ const parseOption = (answer, options) => {
   const text = fold(answer),
     named = options.map(fold).indexOf(text);
   if (named >= 0) return { value: named };
-  const [, first, rest] = /^\(?([a-z])(?:[.): –—-]+(.*))?$/.exec(text) ?? [];
+  const [, first, rest] = /^(?:(?:option|answer|choice|letter):? )?\(?([a-z])(?:[.): –—-]+(.*))?$/.exec(text) ?? [];
   const value = first ? first.charCodeAt(0) - 97 : options.length;
   if (value < options.length && ["", fold(options[value]), `(${fold(options[value])})`].includes(rest ?? ""))
     return { value };
@@ -62,8 +62,26 @@ const parseOption = (answer, options) => {
 
 /** These words change what a number means, unlike the name of what is counted. */
 const measure =
-    /%|\b(percent|m?s|h|k|(milli)?sec(ond)?s?|(min|minute|hour|day|megabyte|third|dozen|hundred|thousand|[mb]illion)s?)\b/,
-  hedge = /[^a-z ]|\b(or|and|to|than|not|maybe)\b/;
+  /%|\b(percent|m?s|h|k|(milli)?sec(ond)?s?|(min|minute|hour|day|megabyte|third|dozen|hundred|thousand|[mb]illion)s?)\b/;
+/** These make it a guess, a fraction or a difference. */
+const hedge =
+  /[^a-z ]|\b(or|and|to|than|not|maybe|fewer|less|minus|plus|negative|few|many|much|twice|half|halves|(quarter|fourth|fifth|tenth)s?)\b|\b(low|high|short|long|small|larg|bigg|great)er$/;
+
+const ones = `zero one two three four five six seven eight nine ten
+  eleven twelve thirteen fourteen fifteen sixteen seventeen eighteen nineteen`.split(/\s+/);
+const tens = "twenty thirty forty fifty sixty seventy eighty ninety".split(" ");
+const numberWord = new RegExp(
+  `\\b(?:(${tens.join("|")})(?:[ -](${ones.slice(1, 10).join("|")}))?|(${ones.join("|")}))\\b`,
+  "g",
+);
+
+/** @param {string} text has its words for 0 to 99 replaced, if it has no digits */
+const inDigits = (text) =>
+  /\d/.test(text)
+    ? text
+    : text.replace(numberWord, (_, ten, one, alone) =>
+        String((ten ? 20 + 10 * tens.indexOf(ten) : 0) + ones.indexOf(one ?? alone ?? "zero")),
+      );
 
 /** @type {(words: string, units: string[]) => boolean} Reports whether the words may follow a number. */
 const fitsUnit = (words, units) => {
@@ -75,7 +93,7 @@ const fitsUnit = (words, units) => {
 /** @type {(answer: string, units: string[]) => Reading} */
 const parseNumber = (answer, units) => {
   const [, sign, digits, unit] =
-    /^(?:about |[~≈] ?)?([+-]?) ?([\d.,' ]*\d)[.,]? ?(?:more\b ?)?(.*)$/.exec(fold(answer)) ?? [];
+    /^(?:about |[~≈] ?)?([+-]?) ?([\d.,' ]*\d)[.,]? ?(?:more\b ?)?(.*)$/.exec(inDigits(fold(answer))) ?? [];
   if (!digits || /\d/.test(unit))
     return { problem: "it is not a number: type one number in digits, such as 12 or 1.5" };
   if (!fitsUnit(unit, units))
