@@ -64,27 +64,35 @@ export const takesShortPath = (inventory) =>
 export const counted = (inventory) =>
   inventory.exercises.filter(takesShortPath(inventory) ? isStep : ({ path, best }) => path || best > 0);
 
-/** @typedef {Lesson & {name?: string, isDone: boolean}} Step a lesson, or an exercise if it has a name */
+/** @typedef {Lesson & {name?: string, isBegun: boolean, isDone: boolean}} Step a lesson, or an exercise if it has a name */
+
+export const tour = "notebooks/00-blockchain-tour.ipynb";
 
 /** @type {(inventory: Inventory) => Step[]} Returns the steps of the short path that the student has. */
-export const shortPath = (inventory) =>
+const givenSteps = (inventory) =>
   paths.short.steps.flatMap((step) => {
     const e = assigned(inventory).find((e) => stepOf(e) === step);
-    if (e) return [{ ...e, title: labelOf(e), isDone: isDone(e) }];
+    if (e) return [{ ...e, title: labelOf(e), isBegun: e.best > 0, isDone: isDone(e) }];
     // A lesson from which an instructor has removed all bets could never be done.
     const lessons = inventory.notebooks.filter(({ path, bets }) => path === step && bets?.length !== 0);
-    return lessons.map((lesson) => ({ ...lesson, isDone: isLessonDone(lesson) }));
+    return lessons.map((lesson) => ({ ...lesson, isBegun: countPlaced(lesson) > 0, isDone: isLessonDone(lesson) }));
   });
 
-/** @type {(inventory: Inventory) => boolean} A class may lack steps of the short path, but not its first or its last. */
-export const hasCompletedShortPath = (inventory) => {
-  const steps = shortPath(inventory);
-  return (
-    steps[0]?.path === paths.short.steps[0] &&
-    steps.every((step) => step.isDone) &&
-    inventory.exercises.some((e) => stepOf(e) === paths.short.steps.at(-1) && isDone(e))
-  );
+/** @type {(inventory: Inventory) => boolean} */
+export const hasTour = (inventory) => givenSteps(inventory)[0]?.path === tour;
+
+/** @type {(inventory: Inventory) => Step[]} Returns the student's steps. Whoever has begun a later one may skip the tour. */
+export const shortPath = (inventory) => {
+  const steps = givenSteps(inventory),
+    hasMovedOn = steps.some(({ path, isBegun }) => path !== tour && isBegun);
+  return steps.filter(({ path, isDone }) => path !== tour || isDone || !hasMovedOn);
 };
+
+/** @type {(inventory: Inventory) => boolean} A class may lack steps of the short path, but not its first or its last. */
+export const hasCompletedShortPath = (inventory) =>
+  hasTour(inventory) &&
+  shortPath(inventory).every((step) => step.isDone) &&
+  inventory.exercises.some((e) => stepOf(e) === paths.short.steps.at(-1) && isDone(e));
 
 /** @type {(inventory: Inventory) => string} Says how far the student has come on the short path, and what is missing. */
 export const standing = (inventory) => {

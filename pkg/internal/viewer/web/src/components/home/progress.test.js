@@ -2,7 +2,16 @@ import assert from "node:assert/strict";
 import test from "node:test";
 import { betsText, cellToContinue, isLessonDone } from "./lessons.js";
 import paths from "./paths.json" with { type: "json" };
-import { following, hasCompletedShortPath, lessonOf, pointsText, standing, stepAfter, summary } from "./progress.js";
+import {
+  following,
+  hasCompletedShortPath,
+  lessonOf,
+  pointsText,
+  shortPath,
+  standing,
+  stepAfter,
+  summary,
+} from "./progress.js";
 
 const exercise = (name, lesson, best, path = name + ".ipynb") => ({
   name,
@@ -90,6 +99,19 @@ test("the short path is complete when all the steps that the class has are done"
   assert.ok(!hasCompletedShortPath(course(/^(?!.*06-cap)/)));
   assert.ok(!hasCompletedShortPath(course(/./, /18a/)));
   assert.ok(!hasCompletedShortPath(course(/./, /notebooks/)));
+});
+
+test("the tour is optional for a reader who has begun a later step", () => {
+  const next = (inventory) => shortPath(inventory).find((step) => !step.isDone).path;
+  assert.match(next(course(/^$/)), /tour/);
+  assert.match(next(course(/06-cap/)), /start-here/);
+  assert.match(next(course(/start-here|00c/)), /\/01-/);
+  const halfway = course(/^$/);
+  Object.assign(halfway.notebooks[1], { bets: [{ question: "Q" }, { question: "R" }], record: { Q: {} } });
+  assert.match(next(halfway), /start-here/);
+  assert.match(standing(course(/start-here/)), /1 of the 16 steps/);
+  assert.equal(stepAfter(course(/^(?!.*tour)/), "18a-questions"), undefined);
+  assert.ok(hasCompletedShortPath(course(/^(?!.*tour)/)));
 });
 
 test("the standing names what is missing", () => {

@@ -24,13 +24,13 @@ import {
   stepAfter,
   summary,
   takesShortPath,
+  tour,
 } from "./progress.js";
 
 /** @import { Exercise, Inventory, Lesson } from "../../host.js" */
 /** @typedef {(path: string, cell?: string) => void} Open opens a notebook, at the cell with this ID if one is given */
 
-const tour = "notebooks/00-blockchain-tour.ipynb",
-  start = "notebooks/00-start-here.ipynb",
+const start = "notebooks/00-start-here.ipynb",
   warmUp = "00c-warm-up";
 
 /** @type {(text: string, act: () => void) => HTMLElement} */
@@ -66,11 +66,12 @@ const eveningOffer = ({ notebooks }) => {
 
 /** @type {(inventory: Inventory) => Offer} Continues at the first unfinished step. */
 const shortOffer = (inventory) => {
-  const text = standing(inventory),
-    next = shortPath(inventory).find((step) => !step.isDone);
-  if (text && next)
-    return { text, label: `Continue: ${next.title}`, first: next.path, cell: cellToContinue(next), isBegun: true };
-  return { text: text || paths.short.text, label: text ? "Take it again" : "Start the short path", first: tour };
+  const text = standing(inventory) || paths.short.text,
+    steps = shortPath(inventory),
+    next = steps.find((step) => !step.isDone);
+  if (!steps.some((step) => step.isBegun)) return { text, label: "Start the short path", first: tour };
+  if (!next) return { text, label: "Take it again", first: tour };
+  return { text, label: `Continue: ${next.title}`, first: next.path, cell: cellToContinue(next), isBegun: true };
 };
 
 /** @type {(inventory: Inventory, open: Open) => HTMLElement} */

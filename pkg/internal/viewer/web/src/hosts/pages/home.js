@@ -2,7 +2,7 @@
 // and shows how far the reader has come.
 
 import { betsText, cellToContinue, countPlaced, isLessonDone, tickRule } from "../../components/home/lessons.js";
-import { isDone, shortPath, standing } from "../../components/home/progress.js";
+import { hasTour, isDone, shortPath, standing, tour } from "../../components/home/progress.js";
 import { html, set, setText } from "../../dom.js";
 import { onProgress } from "../changes.js";
 import { progress } from "../site/record.js";
@@ -13,8 +13,6 @@ import { files, hasFiles } from "./files.js";
 import { offerWorkFile } from "./work.js";
 
 /** @import { Cell, Exercise, Inventory, Lesson } from "../../host.js" */
-
-const tourPath = "notebooks/00-blockchain-tour.ipynb";
 
 /** @type {(id: string) => HTMLElement} */
 const byID = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
@@ -47,11 +45,10 @@ const mark = (path, isTicked, bets = "") => {
 
 /** @type {(inventory: Inventory) => [label: string, address: string] | undefined} */
 const mainOffer = (inventory) => {
-  const steps = shortPath(inventory),
-    next = steps.find((step) => !step.isDone);
-  if (steps[0]?.path !== tourPath) return undefined;
+  const next = shortPath(inventory).find((step) => !step.isDone);
+  if (!hasTour(inventory)) return undefined;
   if (!next) return ["See the full course", "#course"];
-  if (next !== steps[0]) return [`Continue the short path: ${next.title}`, addressToContinue(next)];
+  if (next.path !== tour) return [`Continue the short path: ${next.title}`, addressToContinue(next)];
   return [countPlaced(next) > 0 ? "Continue the tour" : "Start the tour", addressToContinue(next)];
 };
 
@@ -77,7 +74,7 @@ hasFiles()
 const place = byID("cluster");
 const area = /** @type {HTMLElement | null} */ (place.querySelector(".faultline-outputs"));
 if (area) {
-  new PageCell(area, /** @type {Cell["progress"]} */ (betsOf(tourPath))); // the bet counts in the tour
+  new PageCell(area, /** @type {Cell["progress"]} */ (betsOf(tour))); // the bet counts in the tour
 } else {
   Promise.all([
     import("../../components/cluster/viewer.js"),
