@@ -114,7 +114,8 @@ func titleOf(n *notebook.Notebook, fallback string) string {
 // outputs returns the element that holds the outputs of the cell with this index.
 func (l *lesson) outputs(index int) string {
 	attributes := cmp.Or(l.answerAttributes(index), l.programAttributes(index))
-	return fmt.Sprintf(`<div class="faultline-outputs"%s>%s</div>`, attributes, renderOutputs(l.notebook.Cells[index], l.echarts))
+	cell := l.notebook.Cells[index]
+	return fmt.Sprintf(`<div class="faultline-outputs"%s data-id="%s">%s</div>`, attributes, html.EscapeString(cell.ID), renderOutputs(cell, l.echarts))
 }
 
 // isAnswer reports whether a cell's outputs would give away the answer to a prediction.

@@ -17,5 +17,5 @@ func TestALessonThatDoesNotCompileKeepsItsSavedResult(t *testing.T) {
 	var notes strings.Builder
 	dir := writeCourse(t, Site{Lab: fstest.MapFS{}, Notes: &notes}, map[string]*notebook.Notebook{"01-a.ipynb": {Cells: []*notebook.Cell{cell}}})
 	wantAll(t, notes.String(), "notebooks/01-a.ipynb", "code cell 1", "missing")
-	wantAll(t, readFile(t, dir, folder, "01-a.html"), `<div class="faultline-outputs">`, "the saved result")
+	wantAll(t, readFile(t, dir, folder, "01-a.html"), `<div class="faultline-outputs" data-id="">`, "the saved result")
 }

@@ -94,10 +94,10 @@ func TestALessonsPage(t *testing.T) {
 		`<a href="02%20b.html#Gr%C3%B6%C3%9Fe">page`, `<a href="../lab/index.html?path=exercises/04b+clock.ipynb">lab`, `<a>withheld`,
 		`<a href="https://go.dev/a.ipynb">`, `<code>&lt;a href=&quot;02 b.ipynb&quot;&gt;`,
 		`<summary>Go code</summary><pre class="code" tabindex="0"><code><span class="line">hidden()</span></code></pre><a class="edit" href="../lab/index.html?path=notebooks/01-a.ipynb&amp;cell=`,
-		`Edit</a></details>`+"\n"+`<div class="faultline-outputs">`,
+		`Edit</a></details>`+"\n"+`<div class="faultline-outputs" data-id="">`,
 		"</ul>\n"+`<label class="faultline-guess">`,
 		`<span class="string">&#34;&lt;b&gt;&#34;</span>, <span class="number">1</span>) <span class="comment">// why</span>`,
-		`<summary>Show the result</summary><div class="faultline-outputs"><div class="faultline-output"><pre tabindex="0"><span class="line">&lt;b&gt;1</span></pre>`,
+		`<summary>Show the result</summary><div class="faultline-outputs" data-id=""><div class="faultline-output"><pre tabindex="0"><span class="line">&lt;b&gt;1</span></pre>`,
 		`href="../lab/index.html?path=notebooks/01-a.ipynb">Open in the lab`, `rel="next" href="02%20b.html"`)
 	wantAll(t, readFile(t, dir, "read/02 b.html"), `rel="prev" href="01-a.html"`)
 }

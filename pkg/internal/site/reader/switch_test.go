@@ -60,19 +60,18 @@ func TestASwitchShowsStoredAnswers(t *testing.T) {
 }
 
 func TestADroppedRuleLooksSwitchedOff(t *testing.T) {
-	const source = `%%
-nb.Choice("rule or assumption to drop", "", "retry", "no message is lost")
-nb.Choice("rule to switch off", "", "a", "b", "c", "d", "e", "f")
-nb.Choice("mutant", "", "lazy")`
-	cell := codeCell(source, "the saved result")
-	for _, saved := range []string{
-		`{"kind":"choice","label":"rule or assumption to drop","options":["(none)","retry","no message is lost"],"chosen":2}`,
-		`{"kind":"choice","label":"rule to switch off","options":["(none)","a","b","c","d","e","f"],"chosen":1}`,
-		`{"kind":"choice","label":"mutant","options":["(none)","lazy"],"chosen":1}`,
+	cells := []*notebook.Cell{textCell("# A")}
+	for _, c := range []struct{ id, saved string }{
+		{"claim", `{"kind":"choice","label":"ohne","options":["(none)","retry","no message is lost"],"chosen":2}`},
+		{"claim-crash", `{"kind":"choice","label":"rule to switch off","options":["(none)","a","b","c","d","e","f"],"chosen":1}`},
+		{"search", `{"kind":"choice","label":"message to drop","options":["(none)","ping"],"chosen":1}`},
 	} {
-		cell.Outputs = append(cell.Outputs, &notebook.Output{Type: notebook.DisplayData, Data: map[string]any{live.ControlMIME: saved}})
+		cell := codeCell("%%\nnb.Choice(\"rule\", \"\", \"retry\")", "the saved result")
+		cell.ID = c.id
+		cell.Outputs = append(cell.Outputs, &notebook.Output{Type: notebook.DisplayData, Data: map[string]any{live.ControlMIME: c.saved}})
+		cells = append(cells, cell)
 	}
-	lessons := map[string]*notebook.Notebook{"01-a.ipynb": {Cells: []*notebook.Cell{textCell("# A"), cell}}}
+	lessons := map[string]*notebook.Notebook{"01-a.ipynb": {Cells: cells}}
 	v := newVisitor(t, func() (course, error) { return course{dir: writeCourse(t, Site{Lab: fstest.MapFS{}}, lessons)}, nil })
 	const (
 		struck = `[...document.querySelectorAll(".faultline-control :is(label, select)")]

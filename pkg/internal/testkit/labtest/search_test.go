@@ -3,6 +3,7 @@
 package labtest
 
 import (
+	"fmt"
 	"regexp"
 	"strconv"
 	"strings"
@@ -10,6 +11,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 )
 
 func TestAnEditRefutesAClaim(t *testing.T) {
@@ -54,6 +56,20 @@ func TestAnEditRefutesAClaim(t *testing.T) {
 		page.Screenshot("search-fails")
 		page.accessible(".faultline-cluster")
 	})
+}
+
+// JupyterLab draws a saved output before the output has a cell.
+func TestTheLabStrikesThroughADroppedRule(t *testing.T) {
+	sample.Slow(t)
+	lab := Start(t, startHere)
+	lab.Open(startHere)
+	awaited[bool](lab, "write a notebook", fmt.Sprintf(`jupyterapp.serviceManager.contents.save("rules.ipynb", {type: "notebook", format: "json",
+		content: {...panel.context.model.toJSON(), cells: ["search", "claim"].map(id => ({id, cell_type: "code", source: "", metadata: {},
+			execution_count: 1, outputs: [{output_type: "display_data", metadata: {}, data: {
+				%q: JSON.stringify({kind: "choice", label: "rule to drop", options: ["(none)", id], chosen: 1})}}]}))}}).then(() => true)`, live.ControlMIME))
+	lab.turnTo("rules.ipynb")
+	lab.until(time.Minute, "see that only the claim's rule is off", `[...document.querySelectorAll(".faultline-options label")]
+		.filter(e => getComputedStyle(e).textDecorationLine === "line-through").map(e => e.textContent).join() === "claim"`)
 }
 
 // The cell has a print, a control and three searches. It runs with copies and without them, and a

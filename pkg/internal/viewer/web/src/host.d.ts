@@ -26,6 +26,8 @@ export type Reply = { outputs?: Output[]; answer?: string };
 
 /** A code cell whose program can be run again with other values. */
 export interface Cell {
+  /** The ID in the notebook's file, which an old notebook lacks. */
+  readonly id: string | undefined;
   /** Returns an element for each view of the cell. It holds one child for each output. */
   areas(): HTMLElement[];
   /** Keeps the reader's bets and goals, by the question of their scene. A host that others can write to merges them. */

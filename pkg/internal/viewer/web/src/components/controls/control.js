@@ -29,21 +29,8 @@ const slider = ({ label, options }, choose) => {
   return { nodes: [range, value], set };
 };
 
-/**
- * Marks the chosen option as switched off, if the choice offers rules to drop.
- * @type {(control: Control, elements: Element[], chosen: number) => void}
- */
-const markDropped = ({ label, options }, elements, chosen) => {
-  if (!/ to (drop|switch off)$/.test(label)) return;
-  for (const [index, element] of elements.entries()) {
-    const isOff = index > 0 && index === chosen;
-    setAttributes(element, { "data-off": isOff, "aria-label": isOff && `${options[index]}, switched off` });
-  }
-};
-
 /** @type {typeof slider} */
-const buttons = (control, choose) => {
-  const { label, options } = control;
+const buttons = ({ label, options }, choose) => {
   const name = `faultline-choice-${++ids}`;
   const radios = options.map((_, index) => html("input", { type: "radio", name, onchange: () => choose(index) }));
   const group = html(
@@ -55,14 +42,12 @@ const buttons = (control, choose) => {
     nodes: [group],
     set: (index) => {
       radios[index].checked = true;
-      markDropped(control, radios, index);
     },
   };
 };
 
 /** @type {typeof slider} */
-const menu = (control, choose) => {
-  const { label, options } = control;
+const menu = ({ label, options }, choose) => {
   /** @type {HTMLSelectElement} */
   const select = html(
     "select",
@@ -73,7 +58,6 @@ const menu = (control, choose) => {
     nodes: [select],
     set: (index) => {
       select.selectedIndex = index;
-      markDropped(control, [...select.options], index);
     },
   };
 };
@@ -121,6 +105,7 @@ export class ControlView {
       const { label, option, work } = /** @type {CustomEvent} */ (event).detail;
       if (label !== this.#label) return this.#status.clear(); // the earlier work has been replaced
       this.#set(option);
+      this.markDropped();
       this.#say();
       this.#status.follow(work, this.#isChoice);
       this.#report(work, () => this.#choose(label, option));
@@ -145,6 +130,16 @@ export class ControlView {
     }
   }
 
+  /** Marks the chosen option of a claim as switched off, unless it is the first, which keeps every rule. */
+  markDropped() {
+    if (!this.#cell()?.isClaim) return;
+    for (const [index, option] of [...this.node.querySelectorAll('[type="radio"], option')].entries()) {
+      const isOff = index > 0 && option.matches(":checked"),
+        name = (option.closest("label") ?? option).textContent;
+      setAttributes(option, { "data-off": isOff, "aria-label": isOff && `${name}, switched off` });
+    }
+  }
+
   /** @param {Control} control */
   #show(control) {
     const { kind, label, options, chosen, multiline } = control,
@@ -165,6 +160,7 @@ export class ControlView {
     }
     const wanted = this.#cell()?.chosen.get(label);
     this.#set(wanted !== undefined && (kind === "text" || options.includes(wanted)) ? wanted : options[chosen]);
+    this.markDropped();
     this.node.classList.remove("faultline-placed"); // until a picture has a field for it again
     this.#message.replaceChildren();
   }

@@ -42,6 +42,8 @@ export class LiveCell {
     this.#cell = cell;
     this.progress = cell.progress;
     this.showExplanation = (/** @type {boolean} */ isOpen) => cell.showExplanation?.(isOpen);
+    /** Whether the cell searches a lesson's claim, so that its choice offers rules and assumptions to drop. */
+    this.isClaim = Boolean(cell.id?.startsWith("claim"));
     this.hasProgram = cell.isLive !== false;
     cell.onExecute(() => {
       this.#shownRun = ++this.#runs;

@@ -110,6 +110,7 @@ const replaceOutputs = (cell, outputs) => {
 const adapt = (notebook, cell, areas) => {
   const { id } = cell;
   return {
+    id,
     progress: progressOf(notebook.context, cell),
     areas: () => [...areas].filter(({ isDisposed }) => !isDisposed).map(({ node }) => node),
     outputs: () => (cell.isDisposed ? [] : outputsOf(cell).map(({ data }) => data)),

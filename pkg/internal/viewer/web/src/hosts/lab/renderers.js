@@ -75,11 +75,11 @@ class Control extends Widget {
   #view = new ControlView(this.node, () => cellOf(this));
 
   /**
-   * Makes the cell aware of this view of its outputs.
+   * Makes the cell aware of this view of its outputs. The view has been drawn before it had a cell.
    * @override
    */
   onAfterAttach() {
-    cellOf(this);
+    if (cellOf(this)) this.#view.markDropped();
   }
 
   /** @param {IRenderMime.IMimeModel} model */

@@ -188,6 +188,7 @@ export class PageCell {
    */
   constructor(area, progress = new Map()) {
     this.area = area;
+    this.id = area.dataset.id;
     this.progress = progress;
     /** Whether the page has a program or answers for this cell. */
     this.isLive = "program" in area.dataset || "answers" in area.dataset;

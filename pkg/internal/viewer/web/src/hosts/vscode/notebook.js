@@ -18,6 +18,7 @@ const watched = new WeakSet();
 
 /** @type {(cell: NotebookCell) => CellState} */
 const stateOf = (cell) => ({
+  id: cell.metadata.id,
   uri: cell.document.uri.toString(),
   outputs: outputsOf(cell),
   progress: { ...metadataOf(cell)[progressKey] },

@@ -6,6 +6,7 @@ import type { Bundle, Hints, Input, Output, Place, Reply } from "../../host.js";
 
 /** What a page knows of a code cell. */
 export type CellState = {
+  id: string | undefined;
   /** The address of the cell's document, by which the Jupyter extension also names it to the kernel. */
   uri: string;
   outputs: (Output & { id: string })[];

@@ -27,6 +27,7 @@ export class NotebookCell {
   constructor(state, call, surroundings) {
     this.#state = { ...state, outputs: /** @type {CellState["outputs"]} */ ([]) };
     this.#call = call;
+    this.id = state.id;
     const progress = new Map(Object.entries(state.progress));
     /** @type {Cell["progress"]} */
     this.progress = {
