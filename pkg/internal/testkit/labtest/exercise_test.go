@@ -185,6 +185,27 @@ func TestButtonsOfAnExercise(t *testing.T) {
 	checkHintFollows(t, page)
 }
 
+func TestHintAndExercisesLeaveAVerdictRunning(t *testing.T) {
+	sample.Slow(t)
+	lab := Start(t, "go.mod", exercise)
+	page := lab.Open(exercise)
+	page.Type(page.firstAnswer(), "// Verdict saves this")
+	evaluate[bool](page, `(save => {
+		panel.context.save = () => new Promise(resolve => window.release = () => resolve(save()));
+		return true;
+	})(panel.context.save.bind(panel.context))`)
+	page.Press("Verdict")
+	lab.until(time.Minute, "see the verdict begin", "window.release")
+	for _, label := range []string{"Hint", "Exercises"} {
+		page.Press(label)
+		page.Says(20*time.Second, "Press "+label+" again after the verdict.")
+	}
+	evaluate[bool](page, "(delete panel.context.save, release(), true)")
+	page.Says(2*time.Minute, "0 of 100 points")
+	page.Press("Hint")
+	page.Says(time.Minute, "There are 3 more hints.")
+}
+
 // checkHintFollows runs two checks that fail, and then selects the first again.
 func checkHintFollows(t *testing.T, page *Page) {
 	page.Solve(committed(t, exercise), strings.Clone)

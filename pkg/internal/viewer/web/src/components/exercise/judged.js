@@ -54,3 +54,6 @@ export const gradeAsShown = async (copies, grade) => {
 };
 
 export const outdatedNote = "You have edited the notebook since you pressed Verdict. This is the result from before.";
+
+/** @param {string} label is the button that was pressed while a verdict was on its way */
+export const stillJudging = (label) => `Your work is still being checked. Press ${label} again after the verdict.`;

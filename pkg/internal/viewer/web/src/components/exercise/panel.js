@@ -32,6 +32,8 @@ export class Panel {
   #renderers = [];
   /** @type {AbortController | undefined} */
   #running;
+  /** @type {object | undefined} the notebook whose verdict the panel is waiting for */
+  judged;
   #closed = () => {};
   #explain;
 
@@ -56,11 +58,13 @@ export class Panel {
    * error. What was under way before is ended.
    * @param {string} meanwhile
    * @param {(signal: AbortSignal) => Promise<(HTMLElement | Rendered)[]>} work
+   * @param {object} [judged] is the notebook, if the work is its verdict
    */
-  async fill(meanwhile, work) {
+  async fill(meanwhile, work, judged) {
     this.#running?.abort();
+    this.judged = judged;
     const running = (this.#running = new AbortController());
-    this.#show([html("p", {}, meanwhile)]);
+    this.say(meanwhile);
     this.#node.setAttribute("aria-busy", "true");
     let content;
     try {
@@ -69,8 +73,14 @@ export class Panel {
       content = [html("p", { class: "faultline-problem" }, this.#explain(error))];
     }
     if (running.signal.aborted) return;
+    this.judged = undefined;
     this.#node.removeAttribute("aria-busy");
     this.#show(content);
+  }
+
+  /** @param {string} text is shown in place of the content, while the work goes on */
+  say(text) {
+    this.#show([html("p", {}, text)]);
   }
 
   /** @param {(HTMLElement | Rendered)[]} content */
@@ -93,6 +103,7 @@ export class Panel {
 
   #close() {
     this.#running?.abort();
+    this.judged = undefined;
     this.#show([]);
     this.#node.remove();
     this.#closed();

@@ -4,7 +4,13 @@
 import { Dialog, ICommandPalette, showDialog } from "@jupyterlab/apputils";
 import { ServerConnection } from "@jupyterlab/services";
 import { Widget } from "@lumino/widgets";
-import { gradeAsShown, isStoredAsShown, judgedText, outdatedNote } from "../../components/exercise/judged.js";
+import {
+  gradeAsShown,
+  isStoredAsShown,
+  judgedText,
+  outdatedNote,
+  stillJudging,
+} from "../../components/exercise/judged.js";
 import { Panel } from "../../components/exercise/panel.js";
 import { findExercise } from "../../components/exercise/recognise.js";
 import { allPassed, noteIn } from "../../components/exercise/verdict.js";
@@ -27,7 +33,7 @@ import { ended, isPending } from "./setup.js";
 /** @import { NotebookPanel } from "@jupyterlab/notebook" */
 /** @import { IRenderMimeRegistry } from "@jupyterlab/rendermime" */
 /** @import { IRenderMime } from "@jupyterlab/rendermime-interfaces" */
-/** @import { Bundle, Course, Hints } from "../../host.js" */
+/** @import { Bundle, Course } from "../../host.js" */
 
 /** @param {unknown} error */
 const explain = (error) =>
@@ -167,7 +173,8 @@ export const exercisesPlugin = (courseOf, counts) => {
       const meanwhile = (await isPending("sandbox"))
         ? "Your work will be checked as soon as set-up has compiled the packages for grading."
         : "Your work is being checked. This usually takes a few seconds.";
-      await panel.fill(meanwhile, async (signal) => {
+      /** @type {Parameters<Panel["fill"]>[1]} */
+      const judge = async (signal) => {
         if (await isPending("sandbox")) await save(notebook); // the student may leave during the wait
         await ended("sandbox");
         for (const part of openParts(notebook)) await save(part); // the command reads their files
@@ -192,24 +199,28 @@ export const exercisesPlugin = (courseOf, counts) => {
           },
           (error) => [mark, ...shown, html("p", {}, `The course cannot be listed: ${messageOf(error)}`)],
         );
-      });
+      };
+      await panel.fill(meanwhile, judge, notebook);
     };
 
-    /** @type {typeof panel.fill} */
-    const fill = async (meanwhile, make) =>
-      panel.fill(
-        (await isPending("faultline")) ? "This will follow as soon as set-up has built faultline." : meanwhile,
-        make,
-      );
+    const waitingText = async () =>
+      (await isPending("faultline")) ? "This will follow as soon as set-up has built faultline." : "One moment.";
 
-    /** @param {(signal: AbortSignal) => Promise<Hints>} ask */
-    const hints = (ask) => fill("One moment.", async (signal) => views.hints(await ask(signal)));
+    /**
+     * Fills the panel for the button with this label, unless that would end the notebook's verdict.
+     * @type {(notebook: NotebookPanel, label: string, make: Parameters<Panel["fill"]>[1]) => Promise<void>}
+     */
+    const lookUp = async (notebook, label, make) => {
+      const meanwhile = await waitingText();
+      if (panel.judged === notebook) panel.say(stillJudging(label));
+      else await panel.fill(meanwhile, make);
+    };
 
     /** @param {NotebookPanel} notebook */
     const hint = (notebook) =>
-      hints(async (signal) => {
+      lookUp(notebook, "Hint", async (signal) => {
         if (notebook.context.model.dirty) await save(notebook); // the file is compared with what was graded
-        return course.hint(pathOf(notebook), stuckAt(notebook), signal);
+        return views.hints(await course.hint(pathOf(notebook), stuckAt(notebook), signal));
       });
 
     /** @param {NotebookPanel} notebook */
@@ -217,9 +228,9 @@ export const exercisesPlugin = (courseOf, counts) => {
 
     /** @param {NotebookPanel} notebook beside which another one opens */
     const exercises = (notebook) =>
-      fill("One moment.", async (signal) =>
+      lookUp(notebook, "Exercises", async (signal) =>
         views.exercises(await course.list(signal), openBeside(notebook), (name) =>
-          hints((signal) => course.hintsGiven(name, signal)),
+          panel.fill("One moment.", async (signal) => views.hints(await course.hintsGiven(name, signal))),
         ),
       );
 
@@ -256,7 +267,7 @@ export const exercisesPlugin = (courseOf, counts) => {
       });
       if (!answer.button.accept) return;
       openPanel(notebook);
-      await fill("One moment.", async () => {
+      await panel.fill(await waitingText(), async () => {
         const before = notebook.context.model.toJSON();
         const backup = await reset(notebook);
         const blank = judgedText(copiesOf(notebook).shown());

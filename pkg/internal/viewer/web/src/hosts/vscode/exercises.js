@@ -1,7 +1,7 @@
 // The commands Verdict and Hint, which are also buttons above an exercise.
 
 import { commands, NotebookCellKind, window, workspace } from "vscode";
-import { gradeAsShown, outdatedNote } from "../../components/exercise/judged.js";
+import { gradeAsShown, outdatedNote, stillJudging } from "../../components/exercise/judged.js";
 import { checkToHint } from "../../components/exercise/verdict.js";
 import { bundlesOf, exerciseOf } from "./cells.js";
 import { course } from "./course.js";
@@ -64,8 +64,9 @@ export const addExerciseCommands = (extension) => {
   };
 
   /** @param {NotebookEditor} editor */
-  const verdict = ({ notebook }) =>
-    panel.fill(notebook, "Verdict", "Your work is being checked. This usually takes a few seconds.", async (signal) => {
+  const verdict = ({ notebook }) => {
+    /** @param {AbortSignal} signal */
+    const judge = async (signal) => {
       if (notebook.isDirty && !(await notebook.save())) throw new Error("The notebook could not be saved.");
       const { outputs, isOutdated } = await gradeAsShown(copiesOf(notebook), () =>
         course.grade(notebook.uri.fsPath, signal),
@@ -73,14 +74,24 @@ export const addExerciseCommands = (extension) => {
       if (isOutdated) outputs.unshift({ "text/plain": outdatedNote });
       verdicts.set(notebook, { at: ++clock, outputs });
       return { outputs };
-    });
+    };
+    return panel.fill(
+      notebook,
+      "Verdict",
+      "Your work is being checked. This usually takes a few seconds.",
+      judge,
+      notebook,
+    );
+  };
 
   /** @param {NotebookEditor} editor */
-  const hint = (editor) =>
-    panel.fill(editor.notebook, "Hint", "One moment.", async (signal) => {
+  const hint = async (editor) => {
+    if (panel.judged === editor.notebook) return panel.say(stillJudging("Hint"));
+    await panel.fill(editor.notebook, "Hint", "One moment.", async (signal) => {
       if (editor.notebook.isDirty) await editor.notebook.save(); // the file is compared with what was graded
       return { hints: await course.hint(editor.notebook.uri.fsPath, stuckAt(editor), signal) };
     });
+  };
 
   /** @param {(editor: NotebookEditor) => Promise<void>} act */
   const onExercise = (act) => () => {

@@ -16,6 +16,8 @@ export class Panel {
   #running;
   /** @type {NotebookDocument | undefined} the notebook that the content is about */
   notebook;
+  /** @type {NotebookDocument | undefined} the notebook whose verdict the panel is waiting for */
+  judged;
   #folder;
 
   /** @param {Uri} extension is the folder of the extension */
@@ -25,18 +27,26 @@ export class Panel {
 
   /**
    * Shows the result of some work, or the message of its error. Earlier work is stopped.
-   * @type {(notebook: NotebookDocument, title: string, meanwhile: string, work: (signal: AbortSignal) => Promise<PanelContent>) => Promise<void>}
+   * @type {(notebook: NotebookDocument, title: string, meanwhile: string, work: (signal: AbortSignal) => Promise<PanelContent>, judged?: NotebookDocument) => Promise<void>}
    */
-  async fill(notebook, title, meanwhile, work) {
+  async fill(notebook, title, meanwhile, work, judged) {
     this.#running?.abort();
     const { signal } = (this.#running = new AbortController());
     this.notebook = notebook;
+    this.judged = judged;
     this.#panel ??= this.#open();
     this.#panel.title = title;
     this.#panel.reveal(undefined, true);
-    this.#show({ message: meanwhile });
+    this.say(meanwhile);
     const content = await work(signal).catch((error) => ({ message: messageOf(error), isProblem: true }));
-    if (!signal.aborted) this.#show(content);
+    if (signal.aborted) return;
+    this.judged = undefined;
+    this.#show(content);
+  }
+
+  /** @param {string} message is shown in place of the content, while the work goes on */
+  say(message) {
+    this.#show({ message });
   }
 
   /** @param {PanelContent | undefined} content */
@@ -63,6 +73,7 @@ export class Panel {
       <script type="module" src="${webview.asWebviewUri(Uri.joinPath(this.#folder, "panel.js"))}"></script></html>`;
     panel.onDidDispose(() => {
       this.#running?.abort();
+      this.judged = undefined;
       this.#panel = undefined;
     });
     return panel;
