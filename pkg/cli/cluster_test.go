@@ -30,6 +30,7 @@ func clusterSession(t *testing.T, input string, args ...string) string {
 }
 
 func TestClusterRunsASolvedExercise(t *testing.T) {
+	sample.Slow(t)
 	out := clusterSession(t, "wait leader\nrestart all\nwait output: Leader\n", "../../solutions/10a-raft-election.ipynb")
 	if !regexp.MustCompile(`(?s)status: leader.*n4 exited.*output: Leader\{Term:([2-9]|\d\d)`).MatchString(out) {
 		t.Errorf("no leader of a later term after the restart:\n%s", out)

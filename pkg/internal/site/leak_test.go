@@ -11,12 +11,14 @@ import (
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/internal/course/handout"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/lab/setup"
 )
 
 // TestTheSiteHasNoSolution looks at the text from which a site is made: the notebooks, the
 // hints and verdicts, and the sources of all packages.
 func TestTheSiteHasNoSolution(t *testing.T) {
+	sample.Slow(t)
 	const root = "../../.."
 	dir := t.TempDir()
 	listed, err := writeCourse(setup.Home{Root: root}, dir, Class{Exercises: course.Exercises}, ourList(t), io.Discard)

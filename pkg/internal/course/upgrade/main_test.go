@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/internal/course/update"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/lab/notebook"
 )
 
@@ -261,6 +262,7 @@ func TestAdviceAfterAConflictWorks(t *testing.T) {
 }
 
 func TestAdviceAfterGitHasStoppedWorks(t *testing.T) {
+	sample.Slow(t)
 	const commit, stash = "git commit -qam work; ", "git stash; git merge course; git stash pop"
 	for _, script := range []string{
 		commit + "git merge course",

@@ -90,6 +90,7 @@ func solvedWithoutMarkers(t *testing.T, path string, edits ...string) *notebook.
 }
 
 func TestEarlierNotebooksAreComparedWithTodaysCode(t *testing.T) {
+	sample.Slow(t)
 	const (
 		longLeave = "type Leave struct {\n\tAt, For int // two fields\n}"
 		start     = "func (a *Adder) Start(env sim.Env) { a.base = 6 }"

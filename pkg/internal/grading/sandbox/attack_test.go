@@ -170,6 +170,7 @@ func TestTooLargeToLoad(t *testing.T) {
 
 // TestBuildIsHermetic surrounds a build with what could lead it astray.
 func TestBuildIsHermetic(t *testing.T) {
+	sample.Slow(t)
 	trap := t.TempDir()
 	marker := filepath.Join(trap, "called")
 	fake := "#!/bin/sh\ntouch '" + marker + "'\nexit 1\n"

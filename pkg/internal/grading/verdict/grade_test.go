@@ -147,6 +147,7 @@ func TestTwiceTheSame(t *testing.T) {
 // TestCourse grades what the course hands out: the solution earns everything,
 // the exercise as it is given nothing, and an answer with a mistake a part of the points.
 func TestCourse(t *testing.T) {
+	sample.Slow(t)
 	solution := collect.Submission{Path: filepath.Join(repository, "solutions", "03a-exactly-once.ipynb"), Name: "solution"}
 	given := collect.Submission{Path: filepath.Join(repository, layout.Blank, "03a-exactly-once.ipynb"), Name: "exercise"}
 	wrong := submit(t, solutionCell(changed(t, "nosync")))
