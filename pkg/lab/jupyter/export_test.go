@@ -45,7 +45,7 @@ func TestExports(t *testing.T) {
 			t.Errorf("there is no export to %s", name)
 		}
 	}
-	for _, name := range []string{"latex", "rst", "asciidoc", "webpdf", "qtpdf", "qtpng"} {
+	for _, name := range []string{"latex", "rst", "asciidoc", "webhtml", "webpdf", "qtpdf", "qtpng"} {
 		if formats[name] != nil {
 			t.Errorf("there is an export to %s, which cannot work", name)
 		}

@@ -70,6 +70,7 @@ var settings = map[string]string{
   "LatexExporter": {"enabled": false},
   "RSTExporter": {"enabled": false},
   "ASCIIDocExporter": {"enabled": false},
+  "WebHTMLExporter": {"enabled": false},
   "WebPDFExporter": {"enabled": false},
   "QtPDFExporter": {"enabled": false},
   "QtPNGExporter": {"enabled": false}
