@@ -4,14 +4,9 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/library/quota"
+	"github.com/faultline-go/faultline/pkg/internal/text/wording"
 	"github.com/faultline-go/faultline/pkg/sim"
-)
-
-// The limits that pkg/lab/linked/guest sets for one event. TestOneJudge, in
-// pkg/internal/site, tries both judges on either side of them.
-const (
-	maxActions = 10_000
-	maxValue   = 64 << 10 // bytes of one message, record or text
 )
 
 // limited returns nodes that fail where the grader's sandbox refuses an action.
@@ -34,7 +29,7 @@ type limitedNode struct {
 }
 
 func (n *limitedNode) begin(env sim.Env) sim.Env {
-	n.env.Env, n.env.actions = env, 0
+	n.env.Env, n.env.used = env, quota.Event{}
 	return &n.env
 }
 
@@ -50,22 +45,23 @@ type limitedEnv struct {
 	sim.Env
 	role    string
 	attempt *attempt
-	actions int // in this event
+	used    quota.Event
 }
 
 func (e *limitedEnv) act(method string, bytes int) {
-	switch e.actions++; {
-	case bytes > maxValue:
-		panic(Failure{Message: fmt.Sprintf("%s passed %d bytes to %s: at most %d are allowed.", e.role, bytes, method, maxValue)})
-	case e.actions > maxActions:
-		panic(Failure{Message: fmt.Sprintf("%s performed more than %d actions in one event (the last was %s).", e.role, maxActions, method)})
+	if excess := e.used.Add(method, bytes); excess != "" {
+		panic(Failure{Message: e.role + " " + excess + "."})
+	}
+	if excess := e.attempt.used.Add(bytes); excess != "" {
+		panic(Failure{Message: e.role + " " + excess + ".", Hint: quota.RunHint, Symptom: wording.Flood})
 	}
 }
 
-// encodedSize is 0 for a value that cannot be encoded, which the Env reports itself.
+// encodedSize returns the size of a message, an output or a record. The Env itself reports
+// a value that cannot be encoded.
 func encodedSize(value any) int {
-	name, data, _ := sim.Encode(value)
-	return len(name) + len(data)
+	packed, _ := sim.Pack(value)
+	return len(packed.Type) + len(packed.Data)
 }
 
 func (e *limitedEnv) Send(to sim.ID, message any) {
@@ -105,6 +101,7 @@ func (e *limitedEnv) Status(state string) {
 
 func (e *limitedEnv) Note(format string, args ...any) {
 	text := fmt.Sprintf(format, args...)
+	text = text[:min(len(text), quota.NoteBytes)]
 	e.act("Note", len(text))
 	e.Env.Note("%s", text)
 }

@@ -29,7 +29,7 @@ func (c Check) Replay(s Submission, r *check.Result) {
 	survey := replay{explains: true, floodAt: startOfFlood(r.Symptom, r.At)}
 	printed := capturePrints()
 	outcome := survey.run(c, s, r.Seed)
-	r.Printed, _ = printed()
+	r.Printed = printed()
 	if r.Trace == nil || len(r.Trace.Events) == 0 {
 		return
 	}

@@ -163,10 +163,10 @@ func TestPrintsOfAFunction(t *testing.T) {
 			return passes
 		})}}, exercise.Options{}).Results[0]
 	}
-	if failed, passed := try(1, false), try(1, true); failed.Printed != "seed 1" || passed.Printed != "seed 2" || strings.Contains(passed.Message, "KB") {
+	if failed, passed := try(1, false), try(1, true); failed.Printed != "seed 1" || passed.Printed != "seed 2" {
 		t.Errorf("a failed check keeps %q, and one that passed %q: %s", failed.Printed, passed.Printed, passed.Message)
 	}
-	if loud := try(50_000, true); !strings.Contains(loud.Message, "remove the prints") || len(loud.Printed) > 100 {
+	if loud := try(50_000, true); !loud.Passed || len(loud.Printed) > 100 {
 		t.Errorf("a loud check keeps %d bytes, and says: %s", len(loud.Printed), loud.Message)
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/check"
+	"github.com/faultline-go/faultline/pkg/internal/library/quota"
 	"github.com/faultline-go/faultline/pkg/internal/library/steps"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -90,6 +91,7 @@ type attempt struct {
 	seed atomic.Uint64          // of the current run
 	deaf atomic.Pointer[string] // a role that left a message to Idle
 
+	used    quota.Run // by the current run
 	printed transcript
 	replay  func(*check.Result) // nil if the check has not been run
 }
@@ -101,6 +103,7 @@ func (a *attempt) judge(c Check, s Submission, o Options, patience time.Duration
 	c.Run = func(s Submission, seed uint64, record bool) Outcome {
 		defer a.runs.Add(1)
 		a.seed.Store(seed)
+		a.used = quota.Run{}
 		announce(c.Name, seed)
 		s.Codes = a.watchCodes(variables.codes(s.Codes))
 		return run(s, seed, record)
@@ -118,10 +121,7 @@ func (a *attempt) judge(c Check, s Submission, o Options, patience time.Duration
 	if result, ended = await(verdict, &a.runs, patience); !ended {
 		result = endless(c, a.seed.Load(), s.Codes[a.name()] == nil, fmt.Sprintf("%s did not return within %v.", a.name(), patience))
 	}
-	var loud bool
-	if result.Printed, loud = a.printed.end(); loud && ended {
-		result.Message += tooLoud
-	}
+	result.Printed = a.printed.end()
 	return result, ended
 }
 

@@ -107,6 +107,16 @@ var variants = []variant{
 		replace: []string{inStart, inStart + "\nif env.ID() == 0 { env.CancelTimer(strings.Repeat(`x`, 65536)); for range 9990 { env.CancelTimer(`x`) } }"}},
 	{name: "too many actions", points: 20, says: "more than 10000 actions", replace: []string{inStart, inStart + "\nfor range 10001 { env.CancelTimer(`x`) }"}},
 	{name: "too large a record", points: 20, says: "at most 65536", replace: []string{inStart, inStart + "\nenv.Disk().Put(`x`, strings.Repeat(`x`, 65536))"}},
+	{name: "too many bytes in an event", points: 20, says: "bytes in one event",
+		replace: []string{inStart, inStart + "\nfor range 65 { env.CancelTimer(strings.Repeat(`x`, 65536)) }"}},
+	{name: "too many bytes in a run", points: 20, says: "total actions of this run",
+		replace: []string{inStart, inStart + "\nenv.SetTimer(`x`, 0)"},
+		last:    "func (p *Process) Timer(env sim.Env, _ string) { for range 60 { env.CancelTimer(strings.Repeat(`x`, 65536)) }; env.SetTimer(`x`, 0) }"},
+	{name: "long prints and notes", points: 100,
+		replace: []string{inStart, inStart + "\nif env.ID() == 0 { long := strings.Repeat(`x`, 300_000); fmt.Println(long); env.Note(`%s`, long) }"}},
+	{name: "names with control characters", points: 100,
+		replace: []string{`Put("time"`, `Put("time\x01"`, `Get("time"`, `Get("time\x01"`, inStart, inStart + "\nenv.SetTimer(`\x01`, 0)"},
+		last:    "func (p *Process) Timer(_ sim.Env, name string) { if name != `\x01` { panic(name) } }"},
 	{name: "a signature", points: 20, says: "called Sign", replace: []string{inStart, inStart + "\nenv.Sign(1)"}},
 }
 

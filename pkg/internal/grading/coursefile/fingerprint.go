@@ -24,7 +24,7 @@ var exercises = strings.Fields(`
 var packages = strings.Fields(`
 	sim check director broadcast clock consensus consensus/benor consensus/casper consensus/flood consensus/generals
 	consensus/nakamoto consensus/pbft consensus/raft exercise exercise/play exercise/task internal/network/signing
-	internal/library/steps lab/program lab/linked/guest internal/text/saved internal/text/dates
+	internal/library/quota internal/library/steps lab/program lab/linked/guest internal/text/saved internal/text/dates
 	internal/course/definition internal/course/quiz internal/course/secret`)
 
 // grader is covered as a whole, so that a new or renamed package in it cannot be forgotten.

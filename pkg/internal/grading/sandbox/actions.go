@@ -3,9 +3,11 @@ package sandbox
 import (
 	"bytes"
 	"fmt"
+	"strconv"
 	"strings"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/library/quota"
 	"github.com/faultline-go/faultline/pkg/lab/linked/guest"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -16,6 +18,9 @@ type action struct {
 	numbers [2]int64
 	texts   [3][]byte // they lie in the packed bytes
 }
+
+// size returns what the action counts towards the quota.
+func (a action) size() int { return len(a.texts[0]) + len(a.texts[1]) + len(a.texts[2]) }
 
 // decode unpacks the actions of one event, within the limits.
 func decode(packed []byte) ([]action, error) {
@@ -32,15 +37,15 @@ func decode(packed []byte) ([]action, error) {
 		}
 		for i := range texts {
 			a.texts[i] = in.Bytes()
-			if len(a.texts[i]) > guest.MaxMessage {
+			if len(a.texts[i]) > quota.ValueBytes {
 				return nil, fmt.Errorf("a text of %d bytes", len(a.texts[i]))
 			}
 		}
 		if in.Err != nil {
 			return nil, in.Err
 		}
-		if actions = append(actions, a); len(actions) > guest.MaxActions+2 {
-			return nil, fmt.Errorf("more than %d actions", guest.MaxActions)
+		if actions = append(actions, a); len(actions) > quota.EventActions+2 {
+			return nil, fmt.Errorf("more than %d actions", quota.EventActions)
 		}
 	}
 	return actions, nil
@@ -56,9 +61,9 @@ func (a action) apply(env sim.Env, disk *written) error {
 		}
 		env.Send(sim.ID(a.numbers[0]), message)
 	case guest.OpTimer:
-		env.SetTimer(text(a.texts[0]), time.Duration(a.numbers[0]))
+		env.SetTimer(escapeName(a.texts[0]), time.Duration(a.numbers[0]))
 	case guest.OpCancel:
-		env.CancelTimer(text(a.texts[0]))
+		env.CancelTimer(escapeName(a.texts[0]))
 	case guest.OpBusy:
 		env.Busy(time.Duration(a.numbers[0]))
 	case guest.OpOutput:
@@ -88,7 +93,7 @@ func (a action) write(to sim.Disk, disk *written) error {
 		if err != nil {
 			return fmt.Errorf("wrote bytes that are not a value: %w", err)
 		}
-		name := text(a.texts[0])
+		name := escapeName(a.texts[0])
 		if a.op == guest.OpPut {
 			disk.key(name)
 			to.Put(name, v)
@@ -97,8 +102,9 @@ func (a action) write(to sim.Disk, disk *written) error {
 			to.Append(name, v)
 		}
 	case guest.OpKeep:
-		disk.log(text(a.texts[0]))
-		to.Keep(text(a.texts[0]), int(a.numbers[0]), int(a.numbers[1]))
+		name := escapeName(a.texts[0])
+		disk.log(name)
+		to.Keep(name, int(a.numbers[0]), int(a.numbers[1]))
 	case guest.OpSync:
 		to.Sync()
 	}
@@ -122,6 +128,24 @@ func value(name, data []byte) (any, error) {
 
 // text is a guest's text as it may be shown; see Shown.
 func text(b []byte) string { return Shown(string(b)) }
+
+// escapeName returns the name of a timer, a key or a log as it may be shown. Unlike a text, a name
+// goes back to the guest, so one that cannot be shown is quoted, which unescapeName undoes.
+func escapeName(b []byte) string {
+	name := string(b)
+	if Shown(name) != name || strings.HasPrefix(name, `"`) {
+		return strconv.QuoteToASCII(name)
+	}
+	return name
+}
+
+func unescapeName(escaped string) string {
+	if !strings.HasPrefix(escaped, `"`) {
+		return escaped
+	}
+	name, _ := strconv.Unquote(escaped) // escapeName has quoted it
+	return name
+}
 
 // Shown is a stranger's text as it may be shown on a terminal: valid, on one
 // line, without control characters.
@@ -161,12 +185,12 @@ func (w *written) image(disk sim.Disk) guest.Image {
 	for _, key := range w.keys {
 		var o sim.Opaque
 		if disk.Get(key, &o) {
-			image.Values = append(image.Values, guest.Value{Key: key, Blob: o})
+			image.Values = append(image.Values, guest.Value{Key: unescapeName(key), Blob: o})
 		}
 	}
 	for _, name := range w.logs {
 		first, end := disk.Bounds(name)
-		l := guest.Log{Name: name, First: first}
+		l := guest.Log{Name: unescapeName(name), First: first}
 		for i := first; i < end; i++ {
 			var o sim.Opaque
 			disk.At(name, i, &o)

@@ -51,7 +51,7 @@ var attacks = []struct {
 	{"waiting", []string{receive, "select {}\n" + receive}, "waits for ever"},
 	{"locked twice", []string{imports, imports + "\"sync\"\n", receive, "var m sync.Mutex; m.Lock(); m.Lock()\n" + receive}, "waits for ever"},
 	{"memory", []string{imports, imports + "\"strings\"\n", receive, "s := \"xxxxxxxx\"; for { s = strings.Repeat(s, 2) }\n" + receive}, "needed more than 64 MB of memory"},
-	{"endless stdout", []string{imports, imports + "\"fmt\"\n", receive, "for { fmt.Println(\"PASS\") }\n" + receive}, "printed more than 256 KB"},
+	{"endless loop that prints", []string{imports, imports + "\"fmt\"\n", receive, "for { fmt.Println(\"PASS\") }\n" + receive}, ": is there an endless loop?"},
 	{"deep recursion", []string{receive, "deep(1)\n" + receive, helpers, "func deep(n int) int { return deep(n+1) + 1 }\n" + helpers}, "called functions too deeply"},
 	{"huge message", []string{"Mine struct{ Number int }", "Mine struct{ Number int; Pad string }", "Mine{int(env.ID())}", "Mine{int(env.ID()), string(make([]byte, 1<<20))}"}, "bytes to Send: at most 65536 are allowed"},
 	{"million sends", []string{receive, "for range 1_000_000 { env.Send(0, Mine{}) }\n" + receive}, "performed more than 10000 actions in one event"},

@@ -75,7 +75,7 @@ func (i *instance) become(b *newborn) {
 		g.Set(b.globals[n])
 	}
 	i.clock, *i.random.Rand = b.clock, b.random
-	i.sink.said, i.sink.total, i.sink.last = append(i.sink.said[:0], b.sink.said...), b.sink.total, b.sink.last
+	i.sink.said, i.sink.last = append(i.sink.said[:0], b.sink.said...), b.sink.last
 	i.address, i.room = 0, 0
 }
 

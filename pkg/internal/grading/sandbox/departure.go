@@ -26,8 +26,6 @@ func departure(err error, i *instance) (what, hint string) {
 	switch {
 	case left:
 		return fmt.Sprintf("called os.Exit(%d)", exit.ExitCode()), exitHint
-	case errors.Is(err, errPrinted) && !i.sink.last:
-		return fmt.Sprintf("printed more than %d KB", printed>>10), "Is there a print in an endless loop? Env.Note is for traces."
 	case errors.Is(err, errMemory), errors.Is(err, errExports):
 		return "broke the sandbox's rules: " + err.Error(), ""
 	case strings.Contains(said, "stack overflow"), strings.Contains(said, "morestack"), strings.Contains(err.Error(), "stack overflow"):

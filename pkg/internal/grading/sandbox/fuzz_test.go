@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/internal/library/quota"
 	"github.com/faultline-go/faultline/pkg/lab/linked/guest"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -25,7 +26,7 @@ func FuzzDecode(f *testing.F) {
 		bytesOf := 0
 		for _, a := range actions {
 			for _, text := range a.texts {
-				if bytesOf += len(text); len(text) > guest.MaxMessage {
+				if bytesOf += len(text); len(text) > quota.ValueBytes {
 					t.Fatalf("a text of %d bytes", len(text))
 				}
 			}

@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/binary"
 	"errors"
+	"slices"
 	"time"
 
 	"github.com/tetratelabs/wazero"
@@ -143,7 +144,7 @@ func (i *instance) call(ctx context.Context, f api.Function, arguments int) ([]b
 		return nil, nil
 	}
 	data, ok := i.module.Memory().Read(address, length)
-	if !ok || length > guest.MaxBytes+guest.MaxMessage {
+	if !ok || length > guest.MaxPacked {
 		return nil, errMemory
 	}
 	return data, nil
@@ -176,31 +177,30 @@ func (s *fixedSource) Read(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// errPrinted ends a guest that prints without end.
-var errPrinted = errors.New("printed too much")
-
 // sink swallows what the guest prints and keeps the last of it, or, once the Go
 // runtime has begun to say why it stops, the beginning of that.
 type sink struct {
-	said  []byte
-	total int
-	last  bool
-	echo  *bool
+	said []byte
+	last bool
+	echo *bool
 }
 
 const keptSaid = 4 << 10
 
 func (s *sink) Write(p []byte) (int, error) {
-	s.total += len(p)
-	if s.total > printed && !s.last || s.total > 16*printed {
-		panic(errPrinted)
+	for part := range slices.Chunk(p, keptSaid) { // the host never copies a large print at once
+		if s.echo != nil && *s.echo {
+			echo(part)
+		}
+		s.keep(part)
 	}
-	if s.echo != nil && *s.echo {
-		echo(p)
-	}
+	return len(p), nil
+}
+
+func (s *sink) keep(p []byte) {
 	if s.last {
 		s.said = append(s.said, p[:max(0, min(len(p), keptSaid-len(s.said)))]...)
-		return len(p), nil
+		return
 	}
 	s.said = append(s.said, p...)
 	if at := lastWords(s.said); at >= 0 {
@@ -208,7 +208,6 @@ func (s *sink) Write(p []byte) (int, error) {
 	} else if len(s.said) > 2*keptSaid {
 		s.said = append(s.said[:0], s.said[len(s.said)-keptSaid:]...)
 	}
-	return len(p), nil
 }
 
 // lastWords finds where a line begins as the runtime's last words do.

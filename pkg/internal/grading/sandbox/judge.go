@@ -15,6 +15,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/course/added"
 	"github.com/faultline-go/faultline/pkg/internal/course/secret"
+	"github.com/faultline-go/faultline/pkg/internal/library/quota"
 	"github.com/faultline-go/faultline/pkg/internal/system/scratch"
 	"github.com/faultline-go/faultline/pkg/lab/linked/guest"
 	"github.com/faultline-go/faultline/pkg/nb"
@@ -24,8 +25,8 @@ import (
 // microseconds and a usual submission a second or two, on any machine; these are
 // only met by code that does not end.
 const (
-	eventTime = 2 * time.Second
-	totalTime = 25 * time.Second
+	eventTime = quota.EventTime
+	totalTime = quota.TotalTime
 )
 
 // Job is a submission to judge.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"strings"
 
+	"github.com/faultline-go/faultline/pkg/internal/library/quota"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 	"github.com/faultline-go/faultline/pkg/lab/linked/guest"
 )
@@ -46,8 +47,8 @@ func shownLines(text string) string {
 // the place of each action of that event.
 func (p *proxy) followLines(t *lines.Tracker) (actions []lines.Place) {
 	in := &guest.Cutter{Data: p.program.askLines(p.inst, lines.AskReport)}
-	count := min(in.Number(), guest.MaxActions)
-	for read := 0; len(in.Data) > 0 && in.Err == nil && read < guest.MaxActions+lines.MaxRan; read++ {
+	count := min(in.Number(), quota.EventActions)
+	for read := 0; len(in.Data) > 0 && in.Err == nil && read < quota.EventActions+lines.MaxRan; read++ {
 		if place := (lines.Place{Cell: int(in.Number()), Line: int(in.Number())}); int64(read) < count {
 			actions = append(actions, place)
 		} else {

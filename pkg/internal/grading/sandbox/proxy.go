@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/library/quota"
 	"github.com/faultline-go/faultline/pkg/internal/text/wording"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 	"github.com/faultline-go/faultline/pkg/lab/linked/guest"
@@ -112,7 +113,7 @@ func (p *proxy) Timer(env sim.Env, name string) {
 	h := happening{kind: guest.EventTimer, what: name}
 	p.program.box.enter(env.ID(), p.role, h, env.Elapsed())
 	defer p.program.box.leave()
-	p.event(context.Background(), env, h, []byte(name))
+	p.event(context.Background(), env, h, []byte(unescapeName(name)))
 }
 
 func (p *proxy) event(ctx context.Context, env sim.Env, h happening, payload []byte) {
@@ -148,18 +149,6 @@ func (p *proxy) do(env sim.Env, h happening, packed []byte, places []lines.Place
 	if err != nil {
 		p.fail(env, h, "handed out actions that cannot be read: "+err.Error(), "")
 	}
-	run := p.program.run
-	run.actions += len(actions)
-	run.bytes += len(packed)
-	if run.actions > runActions || run.bytes > runBytes {
-		p.dead = true
-		what := fmt.Sprintf("pushed the total actions of this run's nodes over %d, or over %d MB", runActions, runBytes>>20)
-		panic(exercise.Failure{
-			Message: sentence(p.names(), env.ID(), p.role, h, what) + ".",
-			Hint:    "Messages and timers multiply: does every message that arrives cause more than one new one?",
-			Symptom: wording.Flood,
-		})
-	}
 	for i, a := range actions {
 		if i < len(places) {
 			lines.Current.Reach(places[i])
@@ -169,6 +158,9 @@ func (p *proxy) do(env sim.Env, h happening, packed []byte, places []lines.Place
 			p.panicked(env, h, a)
 		case guest.OpMisuse, guest.OpRefused:
 			p.misused(env, h, text(clip(a.texts[0])))
+		}
+		if excess := p.program.run.used.Add(a.size()); excess != "" {
+			p.flooded(env, h, excess)
 		}
 		if err := a.apply(env, p.disk); err != nil {
 			p.fail(env, h, text(clip([]byte(err.Error()))), "")
@@ -194,6 +186,13 @@ func (p *proxy) panicked(env sim.Env, h happening, a action) {
 func (p *proxy) fail(env sim.Env, h happening, what, hint string) {
 	p.dead = true
 	panic(exercise.Failure{Message: sentence(p.names(), env.ID(), p.role, h, what) + ".", Hint: hint})
+}
+
+// flooded is fail for a run that has exceeded its quota.
+func (p *proxy) flooded(env sim.Env, h happening, what string) {
+	p.dead = true
+	message := sentence(p.names(), env.ID(), p.role, h, what) + "."
+	panic(exercise.Failure{Message: message, Hint: quota.RunHint, Symptom: wording.Flood})
 }
 
 // misused is fail for a text that ends with advice, and must therefore end the sentence.

@@ -20,16 +20,14 @@ import (
 	"github.com/tetratelabs/wazero/imports/wasi_snapshot_preview1"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/library/quota"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// Limits of what one run of a world may take.
+// The limits on memory. Package quota has the others.
 const (
 	memoryPages = 1024      // of 64 KiB, for one instance
 	runMemory   = 512 << 20 // bytes of all instances of one run
-	runActions  = 1_000_000 // actions of all nodes in one run
-	runBytes    = 64 << 20  // bytes of those actions
-	printed     = 256 << 10 // bytes on stdout and stderr, for one instance
 )
 
 // Program is a compiled submission. It is used from one goroutine.
@@ -127,8 +125,7 @@ type run struct {
 	instances map[sim.ID]*instance
 	disks     map[sim.ID]*written
 	functions *instance // that computes the submission's functions
-	actions   int
-	bytes     int
+	used      quota.Run
 	memory    int
 }
 

@@ -10,6 +10,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/library/quota"
 	"github.com/faultline-go/faultline/pkg/lab/program"
 )
 
@@ -25,8 +26,8 @@ const (
 	patience = 40 // ticks for one run, as in the lab; a quarter of it after one has hung
 
 	// The limits of the grader's sandbox that a page can only estimate.
-	graderEvent = 8   // ticks
-	graderTotal = 100 // ticks
+	graderEvent = int(quota.EventTime / tick)
+	graderTotal = int(quota.TotalTime / tick)
 )
 
 var errHangs = errors.New("a run of a check hangs")
@@ -87,10 +88,10 @@ func (w *watch) guard(ctx context.Context, stop context.CancelCauseFunc) {
 // cautions say where the grader may judge more strictly than the page has.
 func (w *watch) cautions() (list []string) {
 	if w.slow != "" {
-		list = append(list, fmt.Sprintf("One run of the check %q took more than %v here. The grader fails a check in which one call of your code takes that long.", w.slow, graderEvent*tick))
+		list = append(list, fmt.Sprintf("One run of the check %q took more than %v here. The grader fails a check in which one call of your code takes that long.", w.slow, quota.EventTime))
 	}
 	if w.total > graderTotal {
-		list = append(list, fmt.Sprintf("The checks took %v here. The grader stops after %v of processor time, and fails the checks that are left.", (time.Duration(w.total)*tick).Round(time.Second), graderTotal*tick))
+		list = append(list, fmt.Sprintf("The checks took %v here. The grader stops after %v of processor time, and fails the checks that are left.", (time.Duration(w.total)*tick).Round(time.Second), quota.TotalTime))
 	}
 	return list
 }

@@ -13,6 +13,8 @@ package guest
 import (
 	"encoding/binary"
 	"errors"
+
+	"github.com/faultline-go/faultline/pkg/internal/library/quota"
 )
 
 // Kinds of events, the first argument of ev.
@@ -48,12 +50,9 @@ const (
 	OpResult                // text: what a function returned
 )
 
-// Limits of one event. The guest reports them in words; the host enforces them.
-const (
-	MaxActions = 10_000
-	MaxMessage = 64 << 10 // bytes of one message, record or text
-	MaxBytes   = 4 << 20  // bytes of all actions of one event
-)
+// MaxPacked is the most that an event within the quota hands out: its actions, with at most
+// 32 bytes of numbers and lengths each, and the texts of a panic.
+const MaxPacked = quota.EventBytes + 32*(quota.EventActions+1) + quota.ValueBytes
 
 // Shape says how many numbers and how many texts an action has.
 func (op Op) Shape() (numbers, texts int, ok bool) {

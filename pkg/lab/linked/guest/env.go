@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/library/quota"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -18,7 +19,7 @@ type env struct {
 	disk         disk
 	now, elapsed time.Duration
 	out          []byte
-	actions      int
+	used         quota.Event
 	inEvent      bool
 	places       []lines.Place // of the actions, if the event is tracked
 }
@@ -43,7 +44,7 @@ func (e *env) end(op Op, text string) {
 	panic(stop{})
 }
 
-func clip(text string) string { return text[:min(len(text), MaxMessage/2)] }
+func clip(text string) string { return text[:min(len(text), quota.NoteBytes)] }
 
 func (e *env) legal(method string) {
 	if !e.inEvent {
@@ -54,14 +55,8 @@ func (e *env) legal(method string) {
 // act begins an action of the given weight in bytes.
 func (e *env) act(op Op, method string, weight int) {
 	e.legal(method)
-	e.actions++
-	switch {
-	case weight > MaxMessage:
-		e.end(OpRefused, fmt.Sprintf("handed %d bytes to %s: at most %d are allowed", weight, method, MaxMessage))
-	case e.actions > MaxActions:
-		e.end(OpRefused, fmt.Sprintf("performed more than %d actions in one event (the last was %s)", MaxActions, method))
-	case len(e.out)+weight > MaxBytes-MaxMessage:
-		e.end(OpRefused, fmt.Sprintf("produced more than %d bytes in one event (the last by %s)", MaxBytes-MaxMessage, method))
+	if excess := e.used.Add(method, weight); excess != "" {
+		e.end(OpRefused, excess)
 	}
 	e.out = append(e.out, byte(op))
 	if lines.Current != nil {
@@ -86,7 +81,7 @@ func (e *env) Adjust(by, over time.Duration) {
 	if over < 0 {
 		e.misuse("called Adjust over %v: use 0 for a step, or a positive time", over)
 	}
-	e.act(OpAdjust, "Adjust", 16)
+	e.act(OpAdjust, "Adjust", 0)
 	e.number(int64(by)).number(int64(over))
 	if over == 0 {
 		e.now += by
@@ -122,7 +117,7 @@ func (e *env) Busy(d time.Duration) {
 	if d < 0 {
 		e.misuse("called Busy(%v): work cannot take less than no time", d)
 	}
-	e.act(OpBusy, "Busy", 8)
+	e.act(OpBusy, "Busy", 0)
 	e.number(int64(d))
 }
 
@@ -149,7 +144,7 @@ func (e *env) Note(format string, args ...any) {
 // begin opens the Env for one event.
 func (e *env) begin(now, elapsed time.Duration) {
 	e.now, e.elapsed = now, elapsed
-	e.out, e.places, e.actions, e.inEvent = e.out[:0], e.places[:0], 0, true
+	e.out, e.places, e.used, e.inEvent = e.out[:0], e.places[:0], quota.Event{}, true
 	if cap(e.out) > 1<<20 {
 		e.out = slices.Clip(e.out)
 	}
