@@ -50,7 +50,7 @@ It writes the symptoms of each mistake to mistakes.json.`,
 			return validateAll(cmd, list, o)
 		},
 	}
-	cmd.Flags().BoolVar(&full, "full", false, "judge in the sandbox, too, and with 20 windows of seeds instead of 3; mistakes.json must be up to date")
+	cmd.Flags().BoolVar(&full, "full", false, "try 20 windows of seeds instead of 3, and judge all right versions and some wrong ones in the sandbox; mistakes.json must be up to date")
 	cmd.Flags().BoolVar(&all, "all", false, "validate every exercise")
 	cmd.Flags().BoolVar(&holes, "holes", false, "change single statements of the right versions, and list the changes that no check notices")
 	cmd.MarkFlagsMutuallyExclusive("holes", "full")

@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"strings"
 
+	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/course/release"
 	"github.com/faultline-go/faultline/pkg/internal/course/version"
 	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
@@ -99,14 +101,31 @@ func (t *trial) all(ctx context.Context, entries []*entry) ([]trials, error) {
 	return judged, cmp.Or(err, ctx.Err())
 }
 
-// try judges one submission natively, which costs a tenth of what the sandbox
-// does; the solution is tried there, too, and with Full everybody. What is wrong
-// with the code is a problem, and no error.
+// isSandboxed reports whether Full judges a submission in the sandbox as well as natively. Only
+// the sandbox has the grader's limits, which every right version must keep. Of the wrong
+// versions, it takes the first that fails each check, to compare how that check fails there.
+func isSandboxed(j job, mistakes []exercise.Mistake) bool {
+	if !j.version.Wrong() {
+		return true
+	}
+	seen := map[string]string{}
+	for _, m := range mistakes {
+		before := len(seen)
+		maps.Copy(seen, m.Shows)
+		if m.Name == j.version.Name {
+			return len(seen) > before
+		}
+	}
+	return true // its failures have not been recorded
+}
+
+// try judges one submission natively, which costs a tenth of what the sandbox does.
+// The solution is also judged there. What is wrong with the code is a problem, and no error.
 func (t *trial) try(ctx context.Context, number int, e *entry) (out trials, err error) {
 	if e.problem != "" {
 		return trials{problems: []string{e.problem}}, nil
 	}
-	if number == 0 || t.options.Full {
+	if number == 0 || t.options.Full && isSandboxed(e.job, t.exercise.Mistakes) {
 		if out.problems, err = t.compared(ctx, number, e); err != nil || len(out.problems) > 0 {
 			return out, err
 		}

@@ -33,7 +33,8 @@ type Options struct {
 	Windows int
 	// Seeds is the least number of runs that a right version must pass in each check and window.
 	Seeds int
-	// Full tries everybody in the sandbox, too. Else only the solution is tried there.
+	// Full also tries the other right versions in the sandbox, and a wrong one for each check.
+	// Otherwise only the solution is tried there.
 	Full bool
 	// Write keeps the exercise's table of mistakes up to date. Else a table that
 	// is not is a problem.
