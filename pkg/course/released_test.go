@@ -1,6 +1,9 @@
 package course
 
 import (
+	"fmt"
+	"go/scanner"
+	"go/token"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -8,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/grading/collect"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
@@ -40,21 +44,50 @@ var wrongSolutions = map[string]string{
 }
 
 // The notebooks of these releases have other provided code, and some have their functions in other cells.
+// Each notebook is read as the grader reads it, and each distinct program is graded once.
 func TestReleasedNotebooksEarnEveryPoint(t *testing.T) {
 	sample.Slow(t)
+	graded := map[string]bool{}
 	for _, release := range releases {
-		t.Run(release, func(t *testing.T) { gradeRelease(t, release) })
+		t.Run(release, func(t *testing.T) { gradeRelease(t, release, graded) })
 	}
 }
 
-func gradeRelease(t *testing.T, release string) {
+// programOf returns the tokens of the code that the grader takes from a notebook.
+func programOf(t *testing.T, e *exercise.Exercise, text []byte) string {
+	t.Helper()
+	n, err := notebook.Parse(text)
+	if err != nil {
+		t.Fatal(err)
+	}
+	source, err := verdict.Extract(n, e)
+	if err != nil {
+		return string(text) // the grader may still complete it
+	}
+	var s scanner.Scanner
+	s.Init(token.NewFileSet().AddFile("", -1, len(source.Code)), source.Code, nil, 0)
+	var tokens strings.Builder
+	for _, kind, literal := s.Scan(); kind != token.EOF; _, kind, literal = s.Scan() {
+		fmt.Fprintln(&tokens, kind, literal)
+	}
+	return tokens.String()
+}
+
+// gradeRelease grades the solutions of a release whose programs are not in graded, and adds them to it.
+func gradeRelease(t *testing.T, release string, graded map[string]bool) {
 	g, err := verdict.Open(t.Context(), "../..", Exercises)
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, e := range sample.One(t, withCode()) {
 		t.Run(e.Name, func(t *testing.T) {
-			report := gradeText(t, g, e.Name, released(t, release, "solutions/"+e.Name+".ipynb"))
+			text := released(t, release, "solutions/"+e.Name+".ipynb")
+			code := programOf(t, e, text)
+			if graded[code] {
+				t.Skip("an earlier release has the same program")
+			}
+			graded[code] = true
+			report := gradeText(t, g, e.Name, text)
 			want, fails := e.Max(), ""
 			if slices.Index(releases, release) <= slices.Index(releases, "4a4bc7aa") {
 				fails = wrongSolutions[e.Name]

@@ -19,14 +19,12 @@ import (
 
 // TestSecret: whatever the secret, a solution earns everything, and a submission
 // that has learnt the public answers by heart fails the questions. The sample has
-// one exercise with questions and one without.
+// one exercise with questions and one without. The exercises take the secrets in turn,
+// because validate --full tries each solution with many seeds like a secret's.
 func TestSecret(t *testing.T) {
 	sample.Slow(t)
 	const root = "../.."
-	words := []string{"amber"}
-	if sample.All() {
-		words = append(words, "willow", "a b", "Ölberg", "4711", strings.Repeat("long", 99))
-	}
+	words := []string{"amber", "willow", "a b", "Ölberg", "4711", strings.Repeat("long", 99)}
 	g, err := verdict.Open(t.Context(), root, Exercises)
 	if err != nil {
 		t.Fatal(err)
@@ -42,13 +40,12 @@ func TestSecret(t *testing.T) {
 	}
 	asking := slices.DeleteFunc(withCode(), func(e *exercise.Exercise) bool { return !e.Asks() })
 	others := slices.DeleteFunc(withCode(), (*exercise.Exercise).Asks)
-	for _, e := range slices.Concat(sample.One(t, asking), sample.One(t, others)) {
+	for i, e := range slices.Concat(sample.One(t, asking), sample.One(t, others)) {
 		t.Run(e.Name, func(t *testing.T) {
-			for _, word := range words {
-				for _, c := range judged(t, filepath.Join(root, release.Solutions, e.Name+release.NotebookFile), word) {
-					if !c.Passed {
-						t.Errorf("secret %q: the solution fails %s: %s", word, c.Name, c.Message)
-					}
+			word := words[i%len(words)]
+			for _, c := range judged(t, filepath.Join(root, release.Solutions, e.Name+release.NotebookFile), word) {
+				if !c.Passed {
+					t.Errorf("secret %q: the solution fails %s: %s", word, c.Name, c.Message)
 				}
 			}
 			if !e.Asks() {

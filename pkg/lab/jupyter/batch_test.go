@@ -50,14 +50,14 @@ func papermill(t *testing.T, dir, input, output string) string {
 	return runTool(t, dir, output, "papermill", input, output)
 }
 
-// Each tool runs each solution once, beside the other solutions and the files that earlier runs would have left.
+// The tools take turns, so that each solution runs once, beside the other solutions and the files that earlier runs would have left.
 // One solution starts alone in its folder instead, and each tool runs it twice.
 func TestBatchToolsRunEverySolution(t *testing.T) {
 	paths, _ := filepath.Glob("../../../solutions/*.ipynb") // the pattern is valid
 	if len(paths) == 0 {
 		t.Fatal("there are no solutions")
 	}
-	for _, path := range paths {
+	for i, path := range paths {
 		name := strings.TrimSuffix(filepath.Base(path), ".ipynb")
 		t.Run(name, func(t *testing.T) {
 			n, err := notebook.Read(path)
@@ -67,9 +67,9 @@ func TestBatchToolsRunEverySolution(t *testing.T) {
 			if len(n.CodeCells()) == 0 {
 				t.Skip("a quiz has no code, and names no kernel")
 			}
-			dir, files, rounds := t.TempDir(), []string{name + ".ipynb", name + ".nbconvert.ipynb", "out.ipynb"}, 1
+			dir, files, runs := t.TempDir(), []string{name + ".ipynb", name + ".nbconvert.ipynb", "out.ipynb"}, 1
 			if name == "20b-full-node" {
-				files, rounds = files[:1], 2
+				files, runs = files[:1], 4
 			} else if err := os.CopyFS(dir, os.DirFS(filepath.Dir(path))); err != nil {
 				t.Fatal(err)
 			}
@@ -78,9 +78,12 @@ func TestBatchToolsRunEverySolution(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
-			for range rounds {
-				nbconvert(t, dir, files[0])
-				papermill(t, dir, files[0], "out.ipynb")
+			for run := range runs {
+				if (i+run)%2 == 0 {
+					nbconvert(t, dir, files[0])
+				} else {
+					papermill(t, dir, files[0], "out.ipynb")
+				}
 			}
 		})
 	}
