@@ -123,7 +123,7 @@ func useOwnJupyter(t *testing.T, release string) {
 	// The oldest release restores the exercise's tab, although the address asks for a reset.
 	lab.until(time.Minute, "see only the tour", script(fmt.Sprintf(
 		`panel.context.path === %q ? panel.context.isReady && panel.sessionContext.isReady : (panel.dispose(), false)`, tourPath)))
-	page.playAScene(false)
+	page.playAScene()
 }
 
 // openWith opens a notebook, and checks the name of the kernel that it gets.

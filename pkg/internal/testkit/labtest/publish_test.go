@@ -163,8 +163,7 @@ func (l *Lab) answer(label string) {
 func (l *Lab) fileMenu(command string) {
 	l.t.Helper()
 	l.click("the File menu", `[...document.querySelectorAll(".lm-MenuBar-itemLabel")].find(e => e.textContent === "File")`)
-	earlier := strings.Replace(command, "faultline:", "faultline-", 1) // in the site of an earlier release
-	l.click(command, fmt.Sprintf(`document.querySelector('.lm-Menu-item:is([data-command=%q], [data-command=%q])')`, command, earlier))
+	l.click(command, fmt.Sprintf(`document.querySelector('.lm-Menu-item[data-command=%q]')`, command))
 }
 
 // expectStored checks that a file contains one text, and that each of the others is in exactly one backup.

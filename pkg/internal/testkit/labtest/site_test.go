@@ -212,7 +212,7 @@ func TestSiteFeatures(t *testing.T) {
 		page.Run(1)
 		checkDrag(t, page)
 	})
-	t.Run("tour", func(t *testing.T) { lab.In(t).turnTo(tourPath).playAScene(false) })
+	t.Run("tour", func(t *testing.T) { lab.In(t).turnTo(tourPath).playAScene() })
 	t.Run("exercise", func(t *testing.T) {
 		page := lab.In(t).turnTo(clockExercise)
 		page.Press("Hint")
@@ -352,6 +352,7 @@ func TestSiteRunsAllNotebooks(t *testing.T) {
 	}
 }
 
+// Every solution earns all points in the browser. That a blank exercise earns none is a rule of validate.
 func TestSiteChecksAllExercises(t *testing.T) {
 	sample.Slow(t)
 	t.Parallel()
@@ -361,16 +362,13 @@ func TestSiteChecksAllExercises(t *testing.T) {
 	for _, e := range sample.Of(t, withCode) {
 		t.Run(e.Name, func(t *testing.T) {
 			page := lab.In(t).turnTo("exercises/" + e.Name + ".ipynb")
-			verdict := func(want string) {
-				page.Press("Verdict")
-				page.Says(5*time.Minute, e.Name)
-				if got := awaited[string](page.lab, "read the verdict", panelText); !strings.Contains(got, fmt.Sprintf(want, e.Max())) {
-					t.Errorf("want %q, got %.600s", want, got)
-				}
-			}
-			verdict(": 0 of %d points")
 			page.Solve(committed(t, "solutions/"+e.Name+".ipynb"), strings.Clone)
-			verdict(": all %d points")
+			page.Press("Verdict")
+			page.Says(5*time.Minute, e.Name)
+			want := fmt.Sprintf(": all %d points", e.Max())
+			if got := awaited[string](page.lab, "read the verdict", panelText); !strings.Contains(got, want) {
+				t.Errorf("want %q, got %.600s", want, got)
+			}
 		})
 	}
 }

@@ -47,17 +47,14 @@ func TestSiteTourNeedsNoCode(t *testing.T) {
 	lab.follow(tourPath).playTheTour()
 }
 
-// playAScene loses a bet and reaches a goal. Releases up to 0c77fe24 ask before a move runs its cell.
-func (p *Page) playAScene(asksFirst bool) {
+// playAScene loses a bet and reaches a goal.
+func (p *Page) playAScene() {
 	lab := p.lab
 	cell := p.toScene("cap")
 	lab.click("a wrong answer", inScene(cell, "Both shops"))
 	lab.click("the way to the end", inScene(cell, "Skip to the end"))
 	lab.until(time.Minute, "lose the bet", inCell(cell, `[data-won="false"]`))
 	lab.click("Carol", inScene(cell, "Let Carol buy"))
-	if asksFirst {
-		lab.click("the scene's offer to run", inCell(cell, ".faultline-scene .faultline-message button"))
-	}
 	lab.until(2*time.Minute, "reach the goal", inCell(cell, "[data-reached]"))
 	p.Screenshot("tour-cap")
 }
@@ -68,7 +65,7 @@ func (p *Page) playTheTour() {
 	lab.until(time.Minute, "see that chapter", script(`(node => node.checkVisibility() && (box => box.top > 0 && box.top < innerHeight)(node.getBoundingClientRect()))(
 		panel.content.widgets.find(c => c.model.id === "chapter-2").node.querySelector("h2") ?? document.head)`))
 
-	p.playAScene(false)
+	p.playAScene()
 
 	cell := p.toScene("raft")
 	lab.click("the way past the bet", inScene(cell, "Just show me"))

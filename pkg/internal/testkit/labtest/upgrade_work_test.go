@@ -3,7 +3,6 @@
 package labtest
 
 import (
-	"bytes"
 	"fmt"
 	"path/filepath"
 	"strings"
@@ -15,50 +14,54 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/testkit/hands"
 )
 
-// This file has the kinds of work that the two oldest releases lack.
+// This file does a student's work in the latest release's site.
 
 const (
+	predictions   = "notebooks/03-unreliable-networks.ipynb"
 	lessonPage    = "read/03-unreliable-networks.html"
+	tourPage      = "read/00-blockchain-tour.html"
 	betOnPage     = `document.querySelector(".faultline-bet")`
 	designCard    = `document.querySelector(".fs-scorecard")`
 	designFigures = designCard + `.querySelector("table")`
 	designGoal    = designCard + `.querySelector(".fs-goals [data-reached]")`
 )
 
-// laterWork is what the old site has shown to the student.
-type laterWork struct {
-	link, figures string // of the design
-	secondHint    string
-	isGeneral     bool // whether the second hint is a general one
-}
-
-// doLaterWork stores bets, goals, a design and hints, and five files: a lesson, the tour, 00c, 20a and 20b.
-func (l *Lab) doLaterWork(oldSite string) (work laterWork) {
-	// Before 0c77fe24, a check had one hint, which the general hints followed.
-	course := readFile(l.t, filepath.Join(oldSite, "page", "course.json"))
-	work.isGeneral = !bytes.Contains(course, []byte(`"laterHints"`))
+// doEveryKindOfWork stores bets, goals, a design, hints, points and ten files.
+func (l *Lab) doEveryKindOfWork() (shown shownWork) {
 	l.readPage(lessonPage)
 	l.loseBet(betOnPage, "3")
-	work.link, work.figures = l.makeDesign()
+	shown.Link, shown.Figures = l.makeDesign()
 	l.loseBet(l.follow(predictions).toBet(), "1")
-	l.turnTo(tourPath).playAScene(work.isGeneral) // of the sites that are tested, only that one asks before a move
-	work.secondHint = l.takeHints(work.isGeneral)
+	l.turnTo(tourPath).playAScene()
+	shown.SecondHint = l.takeHints()
 	l.carryLedger()
-	return work
+	l.solveAndTakeNotes(l.answerQuiz())
+	return shown
 }
 
-// findLaterWork expects what doLaterWork and answerQuiz have stored.
-func (l *Lab) findLaterWork(work laterWork) {
-	l.readPage(lessonPage)
-	l.elementSays(betOnPage, "You bet “3”")
-	l.follow(clockExercise)
-	l.findBetsInNotebooks()
-	l.findHints(work.secondHint, work.isGeneral)
-	l.findLedger()
-	l.findAnswers()
-	l.findDesign(work.link, work.figures)
-	l.readPage(lessonPage)
-	l.elementSays(betOnPage, "You called it!") // as it has just been placed in the lab
+// solveAndTakeNotes stores four files, a hint and a verdict, beginning in the open lesson.
+func (l *Lab) solveAndTakeNotes(page *Page) {
+	page.Type(0, "My note on the lesson")
+	page = l.turnTo(clockExercise)
+	page.Press("Hint")
+	page.Says(time.Minute, "Hints for 04b")
+	page.Solve(committed(l.t, "solutions/"+filepath.Base(clockExercise)), strings.Clone)
+	page.Press("Verdict")
+	page.Says(5*time.Minute, "all 100 points")
+	awaited[bool](l, "upload a notebook and take notes", `Promise.all([
+		jupyterapp.serviceManager.contents.save("mine.ipynb", {type: "file", format: "base64", content: btoa(unescape(encodeURIComponent(panel.content.model.toString())))}),
+		jupyterapp.serviceManager.contents.save("notes.txt", {type: "file", format: "text", content: "größe"}),
+	]).then(() => true)`)
+}
+
+// answerQuiz stores a quiz with two answers. It returns the first lesson, which is then the only open notebook.
+func (l *Lab) answerQuiz() *Page {
+	// The old site is built with a few exercises only, so the student brings the quiz.
+	l.putNotebook(practiceQuiz, readFile(l.t, filepath.Join(root, practiceQuiz)))
+	page := l.openQuiz(practiceQuiz)
+	page.answerTwo()
+	page.Save()
+	return l.turnTo(startHere)
 }
 
 // clickIn clicks the button, option or fold of an element that has this label.
@@ -80,28 +83,6 @@ func (p *Page) toBet() (bet string) {
 func (l *Lab) loseBet(bet, guess string) {
 	l.clickIn(bet, guess)
 	l.elementSays(bet, "You bet “"+guess+"”")
-}
-
-// findBetAndWin expects the lost bet of lesson 03, and replaces it with the right answer.
-func (l *Lab) findBetAndWin(bet, guess string) {
-	l.elementSays(bet, "You bet “"+guess+"”")
-	l.clickIn(bet, "Bet again")
-	l.clickIn(bet, "2")
-	l.elementSays(bet, "You called it!")
-}
-
-func (l *Lab) findBetsInNotebooks() {
-	page := l.turnTo(predictions)
-	l.elementSays(page.toBet(), "You bet “1”")
-	l.fileMenu("faultline:latest")
-	l.notice("03-unreliable-networks.ipynb is up to date")
-	l.findBetAndWin(page.toBet(), "1")
-
-	page = l.turnTo(tourPath)
-	cell := page.toScene("cap")
-	l.until(time.Minute, "see the lost bet", inCell(cell, `[data-won="false"]`)+".checkVisibility()")
-	l.until(time.Minute, "see the reached goal", inCell(cell, "[data-reached]")+".checkVisibility()")
-	page.Screenshot("upgrade-goal")
 }
 
 // chooseInDesign chooses an option on the tour's plain page, and waits for its scorecard.
@@ -136,25 +117,11 @@ func (l *Lab) makeDesign() (link, figures string) {
 	l.elementSays(designCard, "Copied")
 	link = within(l, time.Minute, "read the clipboard", chromedp.Evaluate[string](`navigator.clipboard.readText()`, chromedp.EvalAwaitPromise))
 	figures = within(l, time.Minute, "read the scorecard", chromedp.Evaluate[string](designFigures+".innerText"))
-	return link, figures
-}
-
-func (l *Lab) findDesign(link, figures string) {
-	l.readPage(tourPage)
-	l.designHas("confirmations", "1")
-	l.elementSays(designFigures, figures)
-	l.elementSays(designGoal, "Lose no bike")
-	l.chooseInDesign("agreement by", "voting") // now only the link has the old design
-
-	l.readPage(lessonPage) // a new fragment alone would not load the tour again
-	within(l, time.Minute, "follow the design's link", chromedp.Navigate(link))
-	l.elementSays(designCard, "This is the design from your link.")
-	l.elementSays(designFigures, figures)
-	l.snapshot("upgrade-design")
+	return strings.TrimPrefix(link, l.address), figures
 }
 
 // takeHints takes two hints for a failed check, and returns the text of the second.
-func (l *Lab) takeHints(secondIsGeneral bool) string {
+func (l *Lab) takeHints() string {
 	page := l.turnTo(warmUp)
 	answer := page.firstAnswer()
 	page.Type(answer, page.Cells()[answer].Source+"\n// I am stuck.")
@@ -163,29 +130,8 @@ func (l *Lab) takeHints(secondIsGeneral bool) string {
 	page.Press("Hint")
 	page.Says(time.Minute, "Which parameter of Receive")
 	page.Press("Hint")
-	if secondIsGeneral {
-		page.Says(time.Minute, "There are 2 more hints.")
-		return evaluate[string](page, `document.querySelector(".faultline-panel li").innerText`)
-	}
 	page.Says(time.Minute, "There is 1 more hint.")
 	return evaluate[string](page, `document.querySelector(".faultline-panel li:nth-child(2)").innerText`)
-}
-
-func (l *Lab) findHints(second string, isGeneral bool) {
-	const panel = `document.querySelector(".faultline-panel")`
-	page := l.turnTo(warmUp)
-	page.Press("Exercises")
-	l.clickIn(panel, "2 given")
-	page.Says(time.Minute, "Which parameter of Receive")
-	next := 3
-	if isGeneral {
-		l.clickIn(panel, "Your general hints")
-		next = 2
-	}
-	l.elementSays(panel, second)
-	page.Screenshot("upgrade-hints")
-	page.Press("Hint")
-	l.until(time.Minute, "see the check's next hint", fmt.Sprintf(`%s.querySelector(".faultline-new:nth-child(%d)")`, panel, next))
 }
 
 // carryLedger solves 20a and 20b. The ledger gets a method that the stand-in lacks.
@@ -205,25 +151,6 @@ func (l *Lab) carryLedger() {
 	page.Type(check+1, "%%\nfmt.Println(Ledger{}.Author())")
 	page.usesOwnLedger("before the upgrade")
 	page.Save()
-}
-
-// findLedger deletes 20a before it opens 20b, so that the ledger can only come from the old site's copy.
-func (l *Lab) findLedger() {
-	page := l.turnTo(ledgerFile)
-	page.Press("Verdict")
-	page.Says(5*time.Minute, "all 100 points")
-	l.turnTo(clockExercise)
-	awaited[bool](l, "delete 20a", fmt.Sprintf(`jupyterapp.serviceManager.contents.delete(%q).then(() => true)`, ledgerFile))
-	if len(l.saved(ledgerFile)) > 0 {
-		l.t.Fatal("20a is still stored")
-	}
-	page = l.turnTo(nodeFile)
-	page.Command("notebook:clear-all-cell-outputs")
-	page.usesOwnLedger("without 20a")
-	page.Press("Verdict")
-	page.Says(5*time.Minute, "all 100 points")
-	page.Screenshot("upgrade-ledger")
-	l.expectStored(nodeFile, "func (Ledger) Author()")
 }
 
 func (p *Page) usesOwnLedger(when string) {
