@@ -17,10 +17,10 @@ type auditor struct {
 }
 
 // isAudited reports whether the n-th run, counted from 0, is in the sample. An audit costs
-// about ten runs. The period is a prime, so that the sample meets every kind of run.
+// about a dozen runs. The period is a prime, so that the sample meets every kind of run.
 func isAudited(n int) bool { return n%97 == 0 || n == 1 }
 
-// audit repeats a run up to a time, under sim.Deterministic and Config.Check.
+// audit repeats a run up to a time, under sim.Deterministic and Config.Check, and beside a copy of itself.
 func (a *auditor) audit(s *Spec, c sim.Config, end time.Duration) error {
 	c.Record, c.Budget.Time = 0, 0
 	nodes := s.nodes(c)
@@ -36,6 +36,10 @@ func (a *auditor) audit(s *Spec, c sim.Config, end time.Duration) error {
 	}
 	checked := w.Run(end)
 	if checked.Why != sim.Failed {
+		c.Check = false
+		if difference := disturbance(c, nodes, end, w.Steps()/2); difference != "" {
+			return notApart(difference)
+		}
 		return nil
 	}
 	complaint := withoutSeed(checked.Err)

@@ -61,6 +61,7 @@ func TestAPassStatesTheDelaysThatTheNodesSaw(t *testing.T) {
 			var delays []time.Duration
 			spec := c.spec
 			spec.Nodes, spec.Runs = 3, 200
+			spec.Duration = 4 * time.Second // otherwise the search shifts the clocks to look for deadlines
 			spec.New = func(sim.ID) sim.Node { return &stopwatch{delays: &delays} }
 			spec.Invariant = func(simtest.State) error { return nil }
 			text := expect(t, spec, "").String()

@@ -2,6 +2,7 @@ package simtest
 
 import (
 	"reflect"
+	"time"
 
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -47,14 +48,21 @@ func isOfWorld(t reflect.Type) bool {
 
 // sameData is like reflect.DeepEqual, but ignores functions and Envs, which differ between any
 // two worlds, and does not tell nil from empty.
-func sameData(a, b any) bool { return comparison{}.same(reflect.ValueOf(a), reflect.ValueOf(b)) }
+func sameData(a, b any) bool {
+	return comparison{followed: map[[2]uintptr]bool{}}.same(reflect.ValueOf(a), reflect.ValueOf(b))
+}
 
-// comparison holds the pairs of pointers that have been followed.
-type comparison map[[2]uintptr]bool
+type comparison struct {
+	followed     map[[2]uintptr]bool // pairs of pointers
+	ignoresTimes bool                // any two values of type time.Duration are the same
+}
 
 func (c comparison) same(a, b reflect.Value) bool {
 	if !a.IsValid() || !b.IsValid() || a.Type() != b.Type() {
 		return !a.IsValid() && !b.IsValid()
+	}
+	if c.ignoresTimes && a.Type() == reflect.TypeFor[time.Duration]() {
+		return true
 	}
 	switch a.Kind() {
 	case reflect.Func, reflect.Chan, reflect.UnsafePointer:
@@ -63,9 +71,9 @@ func (c comparison) same(a, b reflect.Value) bool {
 		return isOfWorld(a.Type()) || c.same(a.Elem(), b.Elem())
 	case reflect.Pointer:
 		pair := [2]uintptr{a.Pointer(), b.Pointer()}
-		followed := c[pair]
-		c[pair] = true
-		return followed || c.same(a.Elem(), b.Elem())
+		followed := c.followed[pair]
+		c.followed[pair] = true
+		return followed || pair[0] == pair[1] || c.same(a.Elem(), b.Elem())
 	case reflect.Struct:
 		return c.sameParts(a.NumField(), a.Field, b.Field)
 	case reflect.Slice, reflect.Array:
