@@ -250,7 +250,8 @@ func (h Home) toolSteps(m machine) []step {
 	}
 	if h.opensEarly { // The stand-in waits for both.
 		kernel.background, program.background = true, true
-		return []step{kernel, program, sandbox, cells}
+		tour := h.compileStep(m, "tour", "the tour, with the warm-up", "./pkg/lesson/tour", "./pkg/exercise/warmup")
+		return []step{kernel, tour, program, sandbox, cells}
 	}
 	return []step{kernel, program, cells, sandbox}
 }

@@ -298,9 +298,9 @@ func TestTheFirstPackagesDoNotWaitForTheKernel(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer stop()
-	within(time.Minute, func() bool { return exists(h.stamp("tour")) })
-	if !exists(h.stamp("tour")) || h.ready() {
-		t.Errorf("the tour is compiled: %v; the kernel is built: %v", exists(h.stamp("tour")), h.ready())
+	within(time.Minute, func() bool { return exists(h.stamp("basics")) })
+	if !exists(h.stamp("basics")) || h.ready() {
+		t.Errorf("the simulator is compiled: %v; the kernel is built: %v", exists(h.stamp("basics")), h.ready())
 	}
 }
 

@@ -37,30 +37,28 @@ func (h Home) warm(ctx context.Context, goCmd string) error {
 	return ctx.Err()
 }
 
-// firstPackages are the steps that compile what a new reader needs first, if the lab opens early.
-// These packages import each other in a chain, which keeps only one core busy, so they are compiled
-// beside the kernel. Until the step "cells" has ended, a kernel compiles any other package when a
-// cell imports it.
+// firstPackages compiles what the first cell imports, if the lab opens early. These packages import
+// each other in a chain, which keeps only one core busy, so they are compiled beside the kernel.
 func (h Home) firstPackages(m machine) []step {
 	if !h.opensEarly {
 		return nil
 	}
+	return []step{h.compileStep(m, "basics", "the simulator, with its pictures", "./pkg/nb", "./pkg/lesson")}
+}
+
+// compileStep compiles packages that a new reader needs early. Until the step "cells" has ended,
+// a kernel compiles any other package when a cell imports it.
+func (h Home) compileStep(m machine, name, says string, packages ...string) step {
 	h.yields = true
-	compile := func(name, says string, packages ...string) step {
-		argv := append([]string{m.goCmd, "list", "-e", "-export", layout.ChartTags}, packages...)
-		return step{
-			name: name, says: says, background: true,
-			key: always("1", m.goVersion, m.sources, h.Root),
-			do: func(ctx context.Context) error {
-				// The step "cells" includes these packages, and reports their errors.
-				_, _ = h.run(ctx, command{dir: h.Root, env: append(withoutC(), "GOWORK=off"), argv: argv})
-				return ctx.Err()
-			},
-		}
-	}
-	return []step{
-		compile("basics", "the simulator, with its pictures", "./pkg/nb", "./pkg/lesson"),
-		compile("tour", "the tour, with the warm-up", "./pkg/lesson/tour", "./pkg/exercise/warmup"),
+	argv := append([]string{m.goCmd, "list", "-e", "-export", layout.ChartTags}, packages...)
+	return step{
+		name: name, says: says, background: true,
+		key: always("1", m.goVersion, m.sources, h.Root),
+		do: func(ctx context.Context) error {
+			// The step "cells" includes these packages, and reports their errors.
+			_, _ = h.run(ctx, command{dir: h.Root, env: append(withoutC(), "GOWORK=off"), argv: argv})
+			return ctx.Err()
+		},
 	}
 }
 
