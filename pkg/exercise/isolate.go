@@ -6,16 +6,36 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// Isolate makes [Exercise.Try] treat a submission's package variables as the
-// grader's sandbox does: every boot of every process has its own copy of them, and
-// so have the functions of each run. Try gets a new copy by setting the variables to
-// zero and calling initialise. The notebook's kernel adds this call to a check cell.
-func Isolate(initialise func(), pointers ...any) {
+// Isolate makes [Exercise.Try] treat a submission's types and package variables as the
+// grader's sandbox does. The notebook's kernel adds this call to a check cell.
+//
+// Types has a nil pointer to each type that the submission declares at its top level. A node
+// can then receive only those types, basic ones, and those that are registered with [sim.Messages].
+//
+// Every boot of every process has its own copy of the variables, and so have the functions of
+// each run. Try gets a new copy by setting the variables to zero and calling initialise.
+func Isolate(types []any, initialise func(), pointers ...any) {
+	typesAreDeclared = true
+	for _, t := range types {
+		declare(reflect.TypeOf(t).Elem())
+	}
+	if len(pointers) == 0 {
+		return
+	}
 	variables = &isolated{initialise: initialise, outside: &copyOf{}}
 	variables.current = variables.outside
 	for _, p := range pointers {
 		variables.live = append(variables.live, reflect.ValueOf(p).Elem())
 	}
+}
+
+// typesAreDeclared is false outside a notebook, where any type is registered when it is first sent.
+var typesAreDeclared bool
+
+// declare registers a type as a message, if it can be one.
+func declare(t reflect.Type) {
+	defer func() { _ = recover() }() // sending a value of this type will say what is wrong
+	sim.Messages(reflect.Zero(t).Interface())
 }
 
 // variables is nil if the submission has none.

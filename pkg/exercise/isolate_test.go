@@ -10,8 +10,8 @@ import (
 
 func TestIsolateGivesEachBootItsOwnVariables(t *testing.T) {
 	boots, seen := 7, map[sim.ID]bool{9: true}
-	Isolate(func() { seen = map[sim.ID]bool{} }, &boots, &seen)
-	defer func() { variables = nil }()
+	Isolate([]any{(*hello)(nil)}, func() { seen = map[sim.ID]bool{} }, &boots, &seen)
+	defer func() { variables, typesAreDeclared = nil, false }()
 	report := try(node{
 		start: func(env sim.Env) {
 			boots++

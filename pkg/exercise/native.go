@@ -45,7 +45,12 @@ type native struct {
 func (n native) Start(env sim.Env) { n.Node.Start(nativeEnv{env, n.role}) }
 
 func (n native) Receive(env sim.Env, from sim.ID, message any) {
-	n.Node.Receive(nativeEnv{env, n.role}, from, carried(n.role, "received", message))
+	copied, known := carried(n.role, "received", message)
+	if !known {
+		panic(Failure{Message: fmt.Sprintf("%s was sent a message that it cannot read: "+
+			"declare the type %T at the top level of a cell, without type parameters.", n.role, message)})
+	}
+	n.Node.Receive(nativeEnv{env, n.role}, from, copied)
 }
 
 func (n native) Timer(env sim.Env, name string) { n.Node.Timer(nativeEnv{env, n.role}, name) }
@@ -55,23 +60,35 @@ type nativeEnv struct {
 	role string
 }
 
-func (e nativeEnv) Send(to sim.ID, message any) { e.Env.Send(to, carried(e.role, "sent", message)) }
+func (e nativeEnv) Send(to sim.ID, message any) {
+	copied, _ := carried(e.role, "sent", message)
+	e.Env.Send(to, copied)
+}
 
-func (e nativeEnv) Output(value any) { e.Env.Output(carried(e.role, "output", value)) }
+func (e nativeEnv) Output(value any) {
+	copied, _ := carried(e.role, "output", value)
+	e.Env.Output(copied)
+}
 
-// carried is the value as it arrives at the other side of the encoding.
-func carried(role, verb string, value any) any {
+// carried returns the value as it arrives at the other side of the encoding. If its type is
+// not registered, it returns the value itself and false.
+func carried(role, verb string, value any) (copied any, known bool) {
 	name, data, err := sim.Encode(value)
 	if err != nil {
 		panic(Failure{Message: fmt.Sprintf("%s %s a value that cannot be encoded: %v.", role, verb, err)})
 	}
 	if t := reflect.TypeOf(value); t.PkgPath() == "" {
-		return value
+		return value, true
 	}
-	sim.Messages(value)
-	copied, err := sim.Decode(name, data)
+	if !typesAreDeclared {
+		sim.Messages(value)
+	}
+	copied, known, err = sim.Unwrap(sim.Opaque{Type: name, Data: data})
 	if err != nil {
 		panic(Failure{Message: fmt.Sprintf("%s %s a value that cannot be decoded: %v.", role, verb, err)})
 	}
-	return copied
+	if !known {
+		return value, false
+	}
+	return copied, true
 }

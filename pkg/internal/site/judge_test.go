@@ -53,9 +53,12 @@ type variant struct {
 }
 
 const (
-	inTick  = "p.Time++"
-	inStart = "func (p *Process) Start(env sim.Env) {"
-	inCheck = "%%\nnb.Card(lamportclock.Check(new(Process), Before, \"chain\"))"
+	inTick   = "p.Time++"
+	inStart  = "func (p *Process) Start(env sim.Env) {"
+	inSwitch = "switch m := message.(type) {"
+	inSend   = "lamportclock.Letter{Time:"
+	inCase   = "case lamportclock.Letter:"
+	inCheck  = "%%\nnb.Card(lamportclock.Check(new(Process), Before, \"chain\"))"
 )
 
 var variants = []variant{
@@ -117,6 +120,15 @@ var variants = []variant{
 	{name: "names with control characters", points: 100,
 		replace: []string{`Put("time"`, `Put("time\x01"`, `Get("time"`, `Get("time\x01"`, inStart, inStart + "\nenv.SetTimer(`\x01`, 0)"},
 		last:    "func (p *Process) Timer(_ sim.Env, name string) { if name != `\x01` { panic(name) } }"},
+	{name: "a message of a local type", points: 35, says: "declare the type main.note at the top level",
+		replace: []string{inSwitch, "type note struct{ Time uint64 }\n" + inSwitch, inSend, "note{Time:", inCase, "case note:"}},
+	{name: "a message of a generic type", points: 35, says: "without type parameters",
+		replace: []string{inSend, "Box[uint64]{Time:", inCase, "case Box[uint64]:"}, last: "type Box[T any] struct{ Time T }"},
+	{name: "a message that contains a value of another declared type", points: 100,
+		replace: []string{inSend, "Parcel{Content: Gift{}, Time:", inCase, "case Parcel:"},
+		last:    "type Parcel struct{ Content any; Time uint64 }\ntype Gift struct{}"},
+	{name: "a constraint and an alias", points: 100, replace: []string{inTick, "p.Time += IntBox{1}.Value"},
+		last: "type Number interface{ ~uint64 }\ntype Box[T Number] struct{ Value T }\ntype IntBox = Box[uint64]"},
 	{name: "a signature", points: 20, says: "called Sign", replace: []string{inStart, inStart + "\nenv.Sign(1)"}},
 }
 

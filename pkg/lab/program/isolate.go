@@ -64,7 +64,27 @@ func isolate(source []byte, variables []string, packages Packages) []byte {
 		}
 	}
 	source = bytes.Replace(source, []byte("package main"), []byte(`package main; import faultlineIsolation "`+exercisePackage+`"`), 1)
-	return fmt.Appendf(source, "\n//line initialisers:1\nfunc init() {\nfaultlineIsolation.Isolate(func() {\n%s}, &%s)\n}\n", &initialise, strings.Join(variables, ", &"))
+	source = fmt.Appendf(source, "\n//line initialisers:1\nfunc init() {\nfaultlineIsolation.Isolate(%s, func() {\n%s}", typePointers(pkg), &initialise)
+	for _, name := range variables {
+		source = fmt.Appendf(source, ", &%s", name)
+	}
+	return append(source, ")\n}\n"...)
+}
+
+// typePointers returns a slice literal with a nil pointer to each type that the package
+// declares at its top level, except generic types and interfaces.
+func typePointers(pkg *types.Package) string {
+	var pointers []string
+	for _, name := range pkg.Scope().Names() {
+		t, isType := pkg.Scope().Lookup(name).(*types.TypeName)
+		if !isType || types.IsInterface(t.Type()) {
+			continue
+		}
+		if named, ok := t.Type().(interface{ TypeParams() *types.TypeParamList }); !ok || named.TypeParams().Len() == 0 {
+			pointers = append(pointers, "(*"+name+")(nil)")
+		}
+	}
+	return "[]interface{}{" + strings.Join(pointers, ", ") + "}"
 }
 
 // mentions reports whether code refers to anything that the package declares at its top level.

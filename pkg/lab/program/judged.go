@@ -97,19 +97,15 @@ func freeNames(e ast.Expr) (names []string) {
 }
 
 // judged holds the program of a check cell to the grader's rules: it refuses what
-// the grader refuses, and keeps the processes' package variables apart.
+// the grader refuses, declares the types of messages, and keeps the processes' package variables apart.
 func (b *Book) judged(s *state, current *Cell, names []string, out Outcome) Outcome {
 	needed := answer(slices.Concat(s.units, s.broken), names...)
 	if refusal := b.refusal(s, needed); refusal != "" {
 		return Outcome{Notes: out.Notes, Problems: []Problem{{Cell: current.Number, Message: refusal}}}
 	}
-	out.File = capturable(out.File)
 	variables := variablesOf(needed)
-	if len(variables) == 0 {
-		return out
-	}
-	out.File = isolate(out.File, variables, b.Packages)
-	if !b.complete { // nbgrader would take a note for a failed check
+	out.File = isolate(capturable(out.File), variables, b.Packages)
+	if len(variables) == 0 || !b.complete { // nbgrader would take a note for a failed check
 		return out
 	}
 	warnings := simulate(needed, s.imports).warnings

@@ -49,7 +49,7 @@ func refuse(format string, args ...any) error {
 }
 
 // inspect refuses what must not reach the compiler. It returns the types that the source
-// declares at top level, without type parameters.
+// declares at top level, except generic types and interfaces.
 func (s Source) inspect() (types []string, err error) {
 	if refusal := program.Inspect(s.Code, s.Package); refusal != "" {
 		return nil, &Refused{Message: refusal}
@@ -76,7 +76,8 @@ func typesOf(file *ast.File) []string {
 		}
 		for _, spec := range general.Specs {
 			t := spec.(*ast.TypeSpec)
-			if t.TypeParams == nil && t.Name.Name != "_" {
+			_, isInterface := t.Type.(*ast.InterfaceType) // a constraint cannot be a type argument
+			if t.TypeParams == nil && t.Name.Name != "_" && !isInterface {
 				names = append(names, t.Name.Name)
 			}
 		}

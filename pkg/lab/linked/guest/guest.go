@@ -100,7 +100,7 @@ func (g *Guest) message(payload []byte) any {
 	o := sim.Opaque{Type: in.Text(), Data: in.Bytes()}
 	message, known, err := sim.Unwrap(o)
 	if err == nil && !known {
-		err = fmt.Errorf("declare the type %s at the top level of a cell", o.Type)
+		err = fmt.Errorf("declare the type %s at the top level of a cell, without type parameters", o.Type)
 	}
 	if err != nil {
 		g.env.misuse("was sent a message that it cannot read: %v", err)
