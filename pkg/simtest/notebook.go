@@ -36,6 +36,7 @@ func searchForNotebook(argument any) (claim.Outcome, error) {
 	if !is {
 		return claim.Outcome{}, fmt.Errorf("its argument is a %T: give it a simtest.Spec", argument)
 	}
+	spec.isInNotebook = true
 	if key := live.Key(searchKind); copies.Beside() > 0 && spec.Exhaustive == nil {
 		spec.pool = webPool{key, time.Now()}
 	}

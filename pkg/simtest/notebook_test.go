@@ -2,6 +2,7 @@ package simtest_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -51,4 +52,15 @@ func BenchmarkSearch(b *testing.B) {
 			}
 		})
 	}
+}
+
+func TestOnlyATestAdvisesOnTheDuration(t *testing.T) {
+	spec := election(true)
+	spec.Runs = 20
+	outcome, err := claim.Search(spec)
+	details := fmt.Sprint(outcome.Details)
+	if err != nil || !strings.Contains(details, "The longest outage lasted") || strings.Contains(details, "Spec.") {
+		t.Errorf("the notebook says %s (%v)", details, err)
+	}
+	says(t, expect(t, spec, ""), `longest outage lasted \S+ \(raise Spec.Duration`)
 }
