@@ -12,8 +12,8 @@ import "slices"
 
 // progress is how far an event has come after some of its effects.
 type progress struct {
-	effects, sent, outputs, writes int
-	disk                           disk
+	effects, sent, outputs int
+	disk                   disk
 }
 
 // cut is a crash in the middle of an event.

@@ -37,7 +37,6 @@ type event struct {
 	used    usage
 
 	effects  int
-	writes   int        // calls that write to the disk or sync it
 	progress []progress // after each effect, if attempt.track is set
 }
 
@@ -87,7 +86,7 @@ func (e *env) effect(do func()) {
 	}
 	do()
 	if e.effects++; e.track {
-		e.progress = append(e.progress, progress{e.effects, len(e.sent), len(e.outputs), e.writes, e.disk})
+		e.progress = append(e.progress, progress{e.effects, len(e.sent), len(e.outputs), e.disk})
 	}
 }
 
@@ -198,7 +197,7 @@ func (e *env) next(node sim.Node) {
 type envDisk env
 
 func (d *envDisk) write(do func()) {
-	d.used, d.writes = d.used|usesDisk, d.writes+1
+	d.used |= usesDisk
 	(*env)(d).effect(do)
 }
 

@@ -199,3 +199,10 @@ func (k *striker) endAll(at time.Duration) (faults []sim.Fault) {
 func (k *striker) upTo(d time.Duration) time.Duration {
 	return time.Duration(k.rand.Uint64N(uint64(d) + 1))
 }
+
+// asynchronous says whether the links of a run may lose or reorder any message.
+func asynchronous(c sim.Config) bool {
+	model := c.Timing.Model
+	return c.Link.Loss+c.Link.Reorder > 0 && !c.Link.FIFO && len(c.Links) == 0 && c.Graph.Kind == sim.Complete && !c.Forgeable &&
+		(model == sim.Unpromised || model == sim.Asynchronous)
+}

@@ -16,7 +16,7 @@ func (s *Spec) service() trial.Service {
 	service := trial.Service{
 		Servers: cmp.Or(c.Servers, s.Nodes), New: s.newNode, Clients: s.clients(), Operations: c.Operations,
 		Command: c.Command, Model: c.Model, Replies: c.Replies, Properties: c.Properties,
-		Weather: s.weather(), Adjust: s.adjust, Timed: s.Timed,
+		Weather: s.weather(), Adjust: s.adjust,
 	}
 	// A random search may lengthen the default workload, but a user's Command may expect four operations.
 	if c.Command != nil || s.Exhaustive != nil {

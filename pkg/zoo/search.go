@@ -13,7 +13,6 @@ import (
 func (m Mutant) Short() (trial.Report, check.Verdict, error) {
 	report, _, err := m.Caught()
 	if err == nil {
-		m.Service.Timed = true
 		report, err = trial.Story(m.Service, report.World.Schedule(), m.Property)
 	}
 	v, _ := m.violation(report)

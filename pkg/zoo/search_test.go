@@ -83,7 +83,6 @@ func TestAimedFailuresReplayAndShrink(t *testing.T) {
 			t.Fatal(name, found, err)
 		}
 		replays(t, m, found.Schedule, found.Failures[0].Err)
-		m.Service.Timed = true // otherwise each timer that fires is a fault
 		r, err := trial.Story(m.Service, found.Schedule, "")
 		if err != nil || r.Violated() == nil {
 			t.Fatalf("%s: the story does not fail: %v, %v", name, r.Err(), err)

@@ -200,7 +200,7 @@ func TestRareShapesAreFound(t *testing.T) {
 			t.Fatal(c.name, found, err)
 		}
 		story, err := trial.Story(c.service, found.Schedule, "")
-		if err != nil || story.Violated() == nil || story.World.Stats().Events > 40 {
+		if err != nil || story.Violated() == nil || story.World.Stats().Events > 120 {
 			t.Error(c.name, story.Err(), err, story.World.Stats())
 		}
 	}

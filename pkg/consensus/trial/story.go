@@ -43,12 +43,8 @@ func Story(s Service, c sim.Config, property string) (Report, error) {
 		c = s.shrinkWait(c, v.Property)
 	} else {
 		c.Budget.Time = max(whole.World.Now(), 1)
-		tell := explore.Story
-		if s.Timed {
-			tell = explore.TimedStory
-		}
 		var err error
-		c, err = tell(c, s.Node, func(w *sim.World) error {
+		c, err = explore.Story(c, s.Node, func(w *sim.World) error {
 			if v != nil && s.breaks(w, v.Property) {
 				return errViolated
 			}

@@ -91,13 +91,14 @@ type Service struct {
 	// "integrity", "termination", "linearizability", or those of Also. Leave out a property
 	// that is known to fail, and Search will look for other failures.
 	Properties []string
-	// Timed makes Story keep the lengths of the servers' timers; see explore.TimedStory. Set
-	// it if safety depends on them, as with a lease that is counted in ticks.
+	// Timed has no effect.
+	//
+	// Deprecated: Story always keeps the lengths of the servers' timers.
 	Timed bool
 	// Adjust, if not nil, changes the world's Config before a run.
 	Adjust func(c *sim.Config, seed uint64)
 	// Once, if not nil, makes this a service that decides on a single value. Its faults come from
-	// Once.Config. It uses no other fields except New, Properties and Timed, and refuses Also.
+	// Once.Config. It uses no other fields except New and Properties, and refuses Also.
 	Once *Once
 
 	pace    pace // of the clients

@@ -74,7 +74,6 @@ var worldRunners = []string{
 	`say(explore.States(ctx, sim.Config{Nodes: 2}, newNode, explore.Space{Holds: func(explore.State) error { return nil }}))`,
 	`explore.Shrink(config, func(sim.Config) error { run(); return nil })`,
 	`nb.Counterexample(experiment.Must(explore.Story(config, newNode, holds)), newNode, nil)`,
-	`nb.Counterexample(experiment.Must(explore.TimedStory(config, newNode, holds)), newNode, nil)`,
 	`nb.Cluster(config, newNode)`,
 	`nb.Cluster(config, func(sim.ID) sim.Node { return exercise.Live(new(Node)) })`,
 	`nb.Scene(config, newNode, nb.SceneOptions{Question: "Who?", Answers: []string{"a", "b"}, Cast: make([]nb.Actor, 3),
