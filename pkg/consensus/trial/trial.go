@@ -91,10 +91,6 @@ type Service struct {
 	// "integrity", "termination", "linearizability", or those of Also. Leave out a property
 	// that is known to fail, and Search will look for other failures.
 	Properties []string
-	// Timed has no effect.
-	//
-	// Deprecated: Story always keeps the lengths of the servers' timers.
-	Timed bool
 	// Adjust, if not nil, changes the world's Config before a run.
 	Adjust func(c *sim.Config, seed uint64)
 	// Once, if not nil, makes this a service that decides on a single value. Its faults come from
