@@ -16,10 +16,6 @@ var reworded = []struct{ question, former string }{
 		"Messages take three times the timeout on average. In what percentage of runs does the clock rule disagree?",
 	},
 	{
-		"Which quorum withstands both attacks?",
-		"How many of 10 servers have to cheat?",
-	},
-	{
 		"A shop waits for six confirmations for a bike of 300 euros. About how many give the same expected loss on a car of 30000?",
 		"A car costs 30000 euros, and the attacker has 10 %. How many euros is the expected loss after six confirmations?",
 	},

@@ -63,7 +63,7 @@ var outline = []struct {
 		{"17.2-total-order", "Sell three seats at three desks, which needs one order for all requests."},
 	}},
 	{lastPart, [][2]string{
-		{"18-questions-to-consider", "Answer four questions about blockchains with experiments."},
+		{"18-questions-to-consider", "Answer four questions about blockchains, and decide how long a shop should wait."},
 	}},
 	{"Reference", [][2]string{
 		{"19-can-you-trust-this", "See how the simulator is tested against published results and known bugs."},
