@@ -68,6 +68,12 @@ func (s story) dates(who, exercise string) (due, closes int) {
 	return due, max(due, s.closes[exercise])
 }
 
+// isLeftToCanvas reports whether Canvas judges the lateness. It cannot know of an extension in the course file.
+func (s story) isLeftToCanvas(who string, h handIn) bool {
+	due, _ := s.dates(who, h.exercise)
+	return s.lateBy == "canvas" && due == deadline
+}
+
 // cost returns what lateness costs a student if work arrives on that day.
 func (s story) cost(who string, h handIn, day int) int {
 	due, closes := s.dates(who, h.exercise)
@@ -77,7 +83,7 @@ func (s story) cost(who string, h handIn, day int) int {
 	if day > closes {
 		return 100
 	}
-	if s.lateBy == "canvas" {
+	if s.isLeftToCanvas(who, h) {
 		return 0
 	}
 	return min(100, max(0, day-due)*s.percent)
@@ -92,7 +98,7 @@ func (s story) days(who string, h handIn) []int {
 		return []int{deadline}
 	case s.platform != "canvas":
 		return []int{h.day}
-	case s.lateBy == "canvas" && h.exercise != theQuiz:
+	case s.isLeftToCanvas(who, h) && h.exercise != theQuiz:
 		return []int{deadline + 1}
 	}
 	return []int{deadline + 1, s.today}
@@ -128,7 +134,9 @@ func (s story) grade(who, exercise string) string {
 	if exercise == theQuiz {
 		closes = max(closes, s.resits[who])
 	}
-	if !anything && s.today > closes && s.collected <= closes { // nothing proves that the work is missing
+	hasDownload := s.platform == "moodle" || // its worksheet shows who has handed in
+		slices.ContainsFunc(s.handedIn, func(h handIn) bool { return h.exercise == exercise })
+	if !anything && s.today > closes && (s.collected <= closes || !hasDownload) { // nothing proves that the work is missing
 		best = 100
 	}
 	added := 0
