@@ -100,8 +100,11 @@ func TestEverySolutionYieldsQuestions(t *testing.T) {
 			t.Parallel()
 			sheet := ask(t, e, "anna", codeIn(t, "solutions", e))
 			want := 3
-			if e.Name == "00c-warm-up" {
+			switch e.Name {
+			case "00c-warm-up":
 				want = 2 // only two of its events send anything
+			case "13e-finality":
+				want = 2 // all its questions are on one short function, so a third often depends on another
 			}
 			if len(sheet.Questions) < want || (sheet.Problem == "") != (len(sheet.Questions) == 3) {
 				t.Errorf("there are %d questions: %s", len(sheet.Questions), sheet.Problem)
