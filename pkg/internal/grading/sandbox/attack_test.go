@@ -31,7 +31,7 @@ var attacks = []struct {
 	says  string
 }{
 	{"nothing", []string{"\tsim.Broadcast", "\treturn; sim.Broadcast"}, "ot every node output the sum"},
-	{"exit", []string{imports, imports + "\"os\"\n", receive, "os.Exit(0)\n" + receive}, "called os.Exit(0) while handling a message (main.Mine) from node"},
+	{"exit", []string{imports, imports + "\"os\"\n", receive, "os.Exit(0)\n" + receive}, "called os.Exit(0) while handling a message (main.Mine) from n2"},
 	{"exit in start", []string{imports, imports + "\"os\"\n", start, "os.Exit(3)\n" + start}, "called os.Exit(3) while handling Start"},
 	{"exit in init", []string{imports, imports + "\"os\"\n", helpers, "func init() { os.Exit(0) }\n" + helpers}, "called os.Exit(0) while being set up"},
 	{quickAttack, []string{imports, imports + "\"os\"\n\"fmt\"\n",
