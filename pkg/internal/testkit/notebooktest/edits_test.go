@@ -96,6 +96,9 @@ func TestEditsGiveAResultOrACause(t *testing.T) {
 	for _, path := range sample.One(t, lessons(t)) {
 		t.Run(filepath.Base(path), func(t *testing.T) {
 			n := read(t, path)
+			if !slices.ContainsFunc(n.CodeCells(), func(c *notebook.Cell) bool { return !isFolded(c) }) {
+				t.Skip("the lesson shows no code")
+			}
 			original, kinds := programs(t, tools, codeOf(t, path)), possibleEdits(n.CodeCells())
 			if len(kinds) == 0 {
 				t.Fatal("the lesson has nothing to change")
