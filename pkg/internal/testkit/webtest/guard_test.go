@@ -23,8 +23,8 @@ var imitation = regexp.MustCompile(`\.(click|focus|select|requestSubmit)\((\)|\{
 // measure with the page's clock.
 func TestBrowserTestsUseHands(t *testing.T) {
 	packages, checked := os.DirFS("../../.."), 0
-	err := fs.WalkDir(packages, ".", func(name string, _ fs.DirEntry, err error) error {
-		isScript := path.Dir(name) == "internal/testkit/labtest/testdata"
+	err := fs.WalkDir(packages, ".", func(name string, entry fs.DirEntry, err error) error {
+		isScript := path.Dir(name) == "internal/testkit/labtest/testdata" && err == nil && !entry.IsDir()
 		if err != nil || !isScript && path.Ext(name) != ".go" || path.Dir(name) == "internal/testkit/hands" || name == "internal/testkit/webtest/guard_test.go" {
 			return err
 		}
