@@ -35,8 +35,8 @@ func TestPictures(t *testing.T) {
 	p.bet(true)
 	player := p.scene + ".scene.play.player"
 	for caption := ""; !webtest.Value[bool](v.Browser, player+".atEnd"); {
-		v.Do("(" + player + ".play(false), " + player + ".seek(" + player + ".x + 0.08))") // scripted: frames have to be evenly spaced
-		frames, delays = append(frames, p.photograph()), append(delays, 8)
+		v.Do("(" + player + ".play(false), " + player + ".seek(" + player + ".x + 0.1))") // scripted: frames have to be evenly spaced
+		frames, delays = append(frames, p.photograph()), append(delays, 10)
 		if now := webtest.Value[string](v.Browser, p.scene+".scene.play.caption"); now != caption {
 			caption, delays[len(delays)-1] = now, 110
 		}
