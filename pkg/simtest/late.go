@@ -9,7 +9,8 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// This file finds the messages that come too late although no fault has delayed them.
+// This file finds the messages on whose delay a failure depends, although no fault has delayed them.
+// Their receiver may still accept them, so a story tells only how long they take.
 
 const manyMessages = 6
 
@@ -37,12 +38,12 @@ func (n *narrator) tellLateMessages() {
 	}
 	text := fmt.Sprintf("%s sends %s to %s, but it ", n.recorded.Name(m.From), quote(events[m.Send].Value), n.recorded.Name(m.To))
 	if m.End >= 0 {
-		text += fmt.Sprintf("takes %v, and arrives too late", round(events[m.End].At-events[m.Send].At))
+		text += fmt.Sprintf("takes %v to arrive", round(events[m.End].At-events[m.Send].At))
 	} else {
 		text += "is still on its way at the end"
 	}
 	if len(late) > 1 {
-		text += ". It is not the only late message"
+		text += ". It is not the only slow message"
 	}
 	n.lines = append(n.lines, line{index: m.Send, node: sim.Outside, weight: essential, deed: text})
 }

@@ -265,7 +265,7 @@ func TestAnyDelayCanBeTheCauseIfNothingElseIs(t *testing.T) {
 		crier := s.Node(2).(*crier)
 		return lesson.If(crier.hasHeard && crier.heardAt > 1020*time.Millisecond, errors.New("the news is stale"), nil)
 	}
-	tells(t, told(t, spec), `n0 sends news\{\} to n2, but it takes [0-9.]+ms, and arrives too late`)
+	tells(t, told(t, spec), `n0 sends news\{\} to n2, but it takes [0-9.]+ms to arrive\.`)
 }
 
 // turncoat votes in 30 polls, and then in the first one again.
