@@ -85,6 +85,17 @@ func TestFieldsOfANode(t *testing.T) {
 	}
 }
 
+func TestANilMapDiffersFromAnEmptyOne(t *testing.T) {
+	n := &node{seen: map[int]string{}}
+	var f follower
+	if f.read(n); f.rows["votes"] != "nil" || f.rows["seen"] != "{}" {
+		t.Errorf("a nil map is %q, and an empty one %q", f.rows["votes"], f.rows["seen"])
+	}
+	if n.votes = map[sim.ID]struct{}{}; f.read(n) != 1 || f.rows["votes"] != "{}" {
+		t.Errorf("after make, the map is %q", f.rows["votes"])
+	}
+}
+
 // Following the changes must give the same rows as a fresh look, at every size.
 func TestChangesAddUp(t *testing.T) {
 	n, r := &node{seen: map[int]string{}}, sim.NewRand(1)

@@ -226,6 +226,10 @@ func (r *Reader) writeList(v reflect.Value, depth int) {
 }
 
 func (r *Reader) writeMap(v reflect.Value, depth int) {
+	if v.IsNil() { // unlike an empty map, it panics at an assignment
+		r.put("nil")
+		return
+	}
 	r.put("{")
 	for i, e := range r.entries(v, depth) {
 		if len(r.buf) > maxText {
