@@ -3,6 +3,7 @@ package export
 import (
 	"fmt"
 	"io"
+	"reflect"
 	"slices"
 	"strings"
 	"time"
@@ -227,7 +228,10 @@ func (l *ladder) value(v any) string {
 		return ""
 	}
 	name := fmt.Sprintf("%T", v)
-	text := show.Values(v)
+	text, namesProcess := l.withNames(reflect.ValueOf(v))
+	if !namesProcess {
+		text = show.Values(v)
+	}
 	switch v := v.(type) {
 	case sim.Opaque:
 		name, text = v.Type, ""
@@ -241,6 +245,53 @@ func (l *ladder) value(v any) string {
 		text = name
 	}
 	return strings.Join(strings.Fields(text), " ")
+}
+
+// withNames writes a value as show.Values does, but gives each sim.ID the name of its process.
+// It reports whether it has found any.
+func (l *ladder) withNames(v reflect.Value) (text string, found bool) {
+	var parts []string
+	part := func(v reflect.Value) string {
+		text, inPart := l.withNames(v)
+		found = found || inPart
+		return text
+	}
+	switch {
+	case v.Type() == reflect.TypeFor[sim.ID]() && v.Int() >= 0 && v.Int() < int64(len(l.trace.Names)):
+		return l.trace.Names[v.Int()], true
+	case v.Kind() == reflect.Interface && !v.IsNil():
+		if text = part(v.Elem()); strings.HasPrefix(text, "{") {
+			text = v.Elem().Type().Name() + text
+		}
+		return text, found
+	case writesItself(v.Type()):
+	case v.Kind() == reflect.Struct:
+		for i := range v.NumField() {
+			parts = append(parts, part(v.Field(i)))
+		}
+		return "{" + strings.Join(parts, " ") + "}", found
+	case v.Kind() == reflect.Slice || v.Kind() == reflect.Array:
+		for i := range v.Len() {
+			parts = append(parts, part(v.Index(i)))
+		}
+		if v.Type() == reflect.TypeFor[sim.Group]() {
+			return "{" + strings.Join(parts, " ") + "}", found
+		}
+		return "[" + strings.Join(parts, " ") + "]", found
+	case v.Kind() == reflect.Map:
+		for key, value := range v.Seq2() {
+			parts = append(parts, part(key)+":"+part(value))
+		}
+		slices.Sort(parts)
+		return "map[" + strings.Join(parts, " ") + "]", found
+	}
+	return fmt.Sprint(v), false
+}
+
+// writesItself reports whether a type chooses its own text. That of a sim.Group has only numbers, so it does not count.
+func writesItself(t reflect.Type) bool {
+	return t != reflect.TypeFor[sim.Group]() &&
+		slices.ContainsFunc([]reflect.Type{reflect.TypeFor[fmt.Stringer](), reflect.TypeFor[fmt.Formatter](), reflect.TypeFor[error]()}, t.Implements)
 }
 
 func blank(n int) []rune { return []rune(strings.Repeat(" ", n)) }

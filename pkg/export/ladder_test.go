@@ -67,6 +67,29 @@ func TestLadderDatesMessagesAndShowsThoseInFlight(t *testing.T) {
 	}
 }
 
+func TestLadderNamesTheProcessesInAValue(t *testing.T) {
+	type Suspect struct{ Who sim.ID }
+	type Report struct {
+		After time.Duration
+		Of    any
+	}
+	for want, value := range map[string]any{
+		"Suspect{S2}":            Suspect{1},
+		"Suspect{-1}":            Suspect{-1},
+		"Suspect{2}":             Suspect{2},
+		"Report{1s Suspect{S1}}": Report{time.Second, Suspect{0}},
+		"Report{0s Group{S1}}":   Report{Of: sim.Group{0}},
+		"Report{0s <nil>}":       Report{},
+		"[S2 S1]":                []sim.ID{1, 0},
+		"map[S1:1 S2:0]":         map[sim.ID]int{1: 0, 0: 1},
+	} {
+		trace := &sim.Trace{Names: []string{"S1", "S2"}, Events: []sim.Event{{Kind: sim.EventOutput, Peer: -1, Value: value}}}
+		if got := ladderOf(t, trace, 1); !strings.Contains(got, "◆ "+want+"\n") {
+			t.Errorf("the diagram lacks %s:\n%s", want, got)
+		}
+	}
+}
+
 func TestLadderExplainsTheSignsThatItDraws(t *testing.T) {
 	trace := &sim.Trace{Names: []string{"ann"}}
 	for i, kind := range []sim.EventKind{sim.EventClock, sim.EventTimer, sim.EventWrite, sim.EventNote, sim.EventOutput} {
