@@ -11,6 +11,8 @@ import (
 
 const inTheLab = "install Faultline and open this notebook with `faultline lab`"
 
+const knownCommands = "%%, %args, %env, %exec, %ls, %rm and %reset"
+
 // commands carries out the commands of a cell, with GoNB's messages. The view is what the cell sees.
 func (e *execution) commands(parts program.Parts, view *program.Book) error {
 	if parts.Script != nil {
@@ -31,6 +33,8 @@ func (e *execution) commands(parts program.Parts, view *program.Book) error {
 			}
 			e.env[name] = value
 			fmt.Fprintf(stdout, "Set: %s=%q\n", name, value)
+		case "%help":
+			fmt.Fprintf(stdout, "In a web page, the commands are %s.\nFor the others and for a shell, %s.\n", knownCommands, inTheLab)
 		case "%ls", "%list":
 			for _, d := range view.Declared() {
 				fmt.Fprintln(stdout, d.Kind, d.Key)
@@ -51,7 +55,7 @@ func (e *execution) commands(parts program.Parts, view *program.Book) error {
 }
 
 func needsTheLab(c program.Command) error {
-	return fmt.Errorf("`%s` does not work in a web page, which has no shell and knows only %%%%, %%args, %%env, %%exec, %%ls, %%rm and %%reset: %s", c.Name(), inTheLab)
+	return fmt.Errorf("`%s` does not work in a web page, which has no shell and knows only %s: %s", c.Name(), knownCommands, inTheLab)
 }
 
 func (e *execution) remove(keys []string, view *program.Book) {

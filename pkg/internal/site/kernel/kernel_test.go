@@ -112,6 +112,13 @@ func TestACellThatFailsSaysWhy(t *testing.T) {
 	}
 }
 
+func TestHelpListsTheCommandsOfAWebPage(t *testing.T) {
+	a := frontEnd(t.Context(), New(NewLibrary(Index{}, nil, ""), nil))(sessiontest.Request{Do: "execute", Code: "%help"})
+	if a.Status != "ok" || !strings.Contains(strings.Join(a.Outputs, ""), "the commands are %%, %args") {
+		t.Errorf("%s, %q", a.Status, a.Outputs)
+	}
+}
+
 func TestAnExpectedProgramIsTheOneThatRuns(t *testing.T) {
 	var got []Process
 	k := New(NewLibrary(Index{}, nil, ""), func(_ context.Context, p Process) (int, error) {
