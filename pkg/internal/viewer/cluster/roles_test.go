@@ -64,6 +64,19 @@ func TestAStillShowsRolesAndThePicture(t *testing.T) {
 	}
 }
 
+func TestAStillDrawsGeneralsAsPeople(t *testing.T) {
+	spec := tickers(sim.Link{})
+	spec.Figure = "general"
+	forms, err := Serve(spec)
+	if err != nil {
+		t.Fatal(err)
+	}
+	shoulders := palette.Figure{Kind: "person"}.Parts()[0].Path
+	if people := strings.Count(forms["image/svg+xml"], shoulders); people != spec.Config.Nodes {
+		t.Errorf("%d of %d generals are people", people, spec.Config.Nodes)
+	}
+}
+
 func TestVotesAndAStatedFailureAreRecorded(t *testing.T) {
 	spec := tickers(sim.Link{})
 	spec.Failure = &Failure{At: 50 * ms, Text: "it broke", Stated: true}

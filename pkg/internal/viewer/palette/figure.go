@@ -9,7 +9,7 @@ import (
 // Figure describes a process. It fills a square from -25 to 25, and its headwear rises above that.
 type Figure struct {
 	Name                       string // the course's characters, such as Alice and Ann, are always people
-	Kind                       string // "person" or "miner"; anything else is a server
+	Kind                       string // "person", "general" (also a person) or "miner"; anything else is a server
 	Paint                      Color  // of a server's screen; zero: grey
 	Leader, Byzantine, Crashed bool
 }
@@ -66,7 +66,7 @@ func character(name string) (hair string, paint Color) {
 
 // Parts returns the figure's shapes, from back to front.
 func (f Figure) Parts() (parts []Part) {
-	if hair, paint := character(f.Name); hair != "" || f.Kind == "person" {
+	if hair, paint := character(f.Name); hair != "" || f.Kind == "person" || f.Kind == "general" {
 		paint = cmp.Or(paint, steel)
 		parts = []Part{{shoulders, paint, Ink}, {head, 0xffeedd, Ink}, {cmp.Or(hair, shortHair), paint, Ink}, {f.face(-8), 0, Ink}}
 	} else if f.Paint == 0 || f.Crashed {
