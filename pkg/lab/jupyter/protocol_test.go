@@ -32,6 +32,9 @@ func TestWhatOnlyTheLabDoes(t *testing.T) {
 	want(s.ask("execute", "%test -test.run=TestQuorum"), "error", "--- FAIL: TestQuorum")
 	want(s.ask("execute", "%env A b\r\n%%\r\nprintln(`1\r\n2`)\r\n"), "ok", "Set: A=\"b\"\n1\n2\n")
 	want(s.ask("execute", "%%script"), "error", "%help")
+	if help := strings.Join(s.ask("execute", "%help").Displays, ""); !strings.Contains(help, "`%%script PROGRAM`") || strings.Contains(help, "memorized") {
+		t.Errorf("%%help shows %q", help)
+	}
 	want(s.ask("execute", strings.Repeat("%track .\n%untrack .\n", 200)+"!echo alive"), "ok", "alive")
 	want(s.ask("execute", "import \"github.com/mattn/go-isatty\"\n%%\nprintln(isatty.IsTerminal(1))"), "ok", "false")
 
