@@ -3,6 +3,7 @@ package kernel
 import (
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 
@@ -11,7 +12,15 @@ import (
 
 const inTheLab = "install Faultline and open this notebook with `faultline lab`"
 
-const knownCommands = "%%, %args, %env, %exec, %ls, %rm and %reset"
+const help = `%% [ARGS]       runs the lines below it as the function main
+%args ARGS      gives arguments to this cell's program
+%env NAME VALUE sets an environment variable
+%exec FUNCTION  calls a function that has no parameters
+%ls             lists the declarations that this cell sees
+%rm NAMES       hides these declarations from this cell and all later ones
+%reset          hides all earlier declarations
+
+A web page has no other commands, and no shell. For those, ` + inTheLab + ".\n"
 
 // commands carries out the commands of a cell, with GoNB's messages. The view is what the cell sees.
 func (e *execution) commands(parts program.Parts, view *program.Book) error {
@@ -34,7 +43,7 @@ func (e *execution) commands(parts program.Parts, view *program.Book) error {
 			e.env[name] = value
 			fmt.Fprintf(stdout, "Set: %s=%q\n", name, value)
 		case "%help":
-			fmt.Fprintf(stdout, "In a web page, the commands are %s.\nFor the others and for a shell, %s.\n", knownCommands, inTheLab)
+			_, _ = io.WriteString(stdout, help)
 		case "%ls", "%list":
 			for _, d := range view.Declared() {
 				fmt.Fprintln(stdout, d.Kind, d.Key)
@@ -55,7 +64,7 @@ func (e *execution) commands(parts program.Parts, view *program.Book) error {
 }
 
 func needsTheLab(c program.Command) error {
-	return fmt.Errorf("`%s` does not work in a web page, which has no shell and knows only %s: %s", c.Name(), knownCommands, inTheLab)
+	return fmt.Errorf("`%s` does not work in a web page, which has no shell and knows only %%%%, %%args, %%env, %%exec, %%ls, %%rm and %%reset: %s", c.Name(), inTheLab)
 }
 
 func (e *execution) remove(keys []string, view *program.Book) {

@@ -114,7 +114,7 @@ func TestACellThatFailsSaysWhy(t *testing.T) {
 
 func TestHelpListsTheCommandsOfAWebPage(t *testing.T) {
 	a := frontEnd(t.Context(), New(NewLibrary(Index{}, nil, ""), nil))(sessiontest.Request{Do: "execute", Code: "%help"})
-	if a.Status != "ok" || !strings.Contains(strings.Join(a.Outputs, ""), "the commands are %%, %args") {
+	if a.Status != "ok" || !strings.Contains(strings.Join(a.Outputs, ""), "lists the declarations") {
 		t.Errorf("%s, %q", a.Status, a.Outputs)
 	}
 }
