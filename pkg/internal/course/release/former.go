@@ -16,7 +16,7 @@ var reworded = []struct{ question, former string }{
 		"Messages take three times the timeout on average. In what percentage of runs does the clock rule disagree?",
 	},
 	{
-		"Against 10 %, a shop waits for six confirmations for a bike of 300 euros. About how many give the same expected loss on a car of 30000?",
+		"Against 10 %, a shop waits for the customary six confirmations for a bike of 300 euros. About how many keep the expected loss as low on a car that costs 100 times as much?",
 		"A car costs 30000 euros, and the attacker has 10 %. How many euros is the expected loss after six confirmations?",
 	},
 	{
