@@ -56,6 +56,7 @@ func (p player) pace(press func(string)) float64 {
 		};
 		requestAnimationFrame(watch);
 	})(` + p.scene + `.scene.play)`)
+	p.Until(patience, "see the scene paused", p.button("Continue"))
 	press(p.button("Continue"))
 	p.Until(patience, "see the run advance", "window.pace")
 	return webtest.Value[float64](p.Browser, "pace")
