@@ -111,7 +111,7 @@ func TestHomeOffersThreePaths(t *testing.T) {
 	within(lab, time.Minute, "open the lab", chromedp.Navigate(lab.address))
 	lab.homeSays("0 of 1 exercises finished")
 	(&Page{lab: lab}).Screenshot("home-paths")
-	const page = `/An evening.* hours.*The short path.* hours.*The full course.* hours.*Paxos\s*0 of 4 bets\s+10 · Raft\s*short path\s*0 of 6 bets/s`
+	const page = `/An evening.* hours.*The short path.* hours.*The full course.* hours.*Paxos\s*0 of 4 bets\s+10 · Raft\s*short path\s*0 of 5 bets/s`
 	lab.until(10*time.Second, "see the paths", page+`.test(document.querySelector(".faultline-home-page").innerText)`)
 	lab.choose("Start the short path")
 	lab.showing(tourPath)

@@ -90,10 +90,12 @@ func startOwnJupyter(t *testing.T, release string, hasGoNB bool, files ...string
 	return lab
 }
 
-// installJupyterLab returns a folder with a release of JupyterLab, but without its dependencies.
+// installJupyterLab returns a folder with a release of JupyterLab. Of its dependencies,
+// the folder has only httpx, which the lab's own release no longer needs.
 func installJupyterLab(t *testing.T, h setup.Home, release string) string {
 	dir := t.TempDir()
-	pip := exec.Command(h.Python(), "-m", "pip", "install", "--no-deps", "--no-compile", "--target", dir, "jupyterlab=="+release)
+	pip := exec.Command(h.Python(), "-m", "pip", "install", "--no-deps", "--no-compile", "--target", dir,
+		"jupyterlab=="+release, "httpx", "httpcore")
 	if said, err := pip.CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, said)
 	}
