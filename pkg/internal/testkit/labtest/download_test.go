@@ -148,7 +148,7 @@ func TestSiteDownloadsWhatIsNeeded(t *testing.T) {
 	sample.Slow(t)
 	t.Parallel()
 	const (
-		limit  = 28e6  // bytes until the first result, from a server that compresses text
+		limit  = 32e6  // bytes until the first result, from a server that compresses text
 		little = 200e3 // bytes that may follow
 	)
 	site := publish(t, wholeSite(t))

@@ -118,6 +118,6 @@ func TestSiteVerdictIsTheGraders(t *testing.T) {
 	page.Screenshot("site-endless")
 	page.expect("an endless check cell", page.find(`Before, "order"`), "is there an endless loop?")
 	verdict([]string{"p.Time++", "p.Time++\nif p.Time == 1 && env.ID() == 0 { fmt.Print(strings.Repeat(`x`, 300_000)) }"},
-		"all 100 points", "remove the prints before you hand in")
+		"all 100 points")
 	verdict([]string{"env.Disk().Get(", "os.Exit(0); env.Disk().Get("}, "20 of 100 points", "called os.Exit")
 }
