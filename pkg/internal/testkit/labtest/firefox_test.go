@@ -54,7 +54,8 @@ func TestFirefoxSavesAndLoads(t *testing.T) {
 		f.fileMenu("faultline:offline")
 		f.click(downloadButton)
 		f.await(offlineItem + `.textContent === "Works offline"`)
-		got := f.await(script(fmt.Sprintf(`panel.content.model.cells.get(0).sharedModel.getSource() + localStorage.getItem(%q)`, clockProgress)))
+		stored := fmt.Sprintf(`JSON.stringify(JSON.parse(localStorage.getItem(%q)), ["share", "hints"])`, clockProgress)
+		got := f.await(script(`panel.content.model.cells.get(0).sharedModel.getSource() + ` + stored))
 		if got != written+progress {
 			t.Errorf("the page has %s, want %s", got, written+progress)
 		}

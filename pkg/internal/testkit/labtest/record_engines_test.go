@@ -33,6 +33,7 @@ func (d *webDriver) keepsOneRecord() {
 
 	visit("lab/index.html?path=" + clockExercise)
 	d.await(script(fmt.Sprintf(`panel.context.isReady && panel.content.model.toString().includes(%q)`, written)))
+	d.await(`!document.querySelector("#jupyterlab-splash")`) // it would take the click
 	d.click(`document.querySelector(".jp-Toolbar .faultline-home")`)
 	d.await(`document.querySelector(".faultline-home-page").innerText.includes("✓ 06 ")`)
 }
