@@ -82,7 +82,10 @@ func drawFlaws(t *testing.T, random *rand.Rand, flaws []flaw, first flaw) flaw {
 			applies = applies && strings.Contains(text, pair[0]) && !slices.Contains(all.edits, pair[0])
 		}
 		if applies {
-			all = flaw{slices.Concat(all.edits, next.edits), all.mayBeUnknown || next.mayBeUnknown, cmp.Or(all.regraded, next.regraded), all.needsTags || next.needsTags}
+			regraded := cmp.Or(all.regraded, next.regraded)
+			// If changed checks fail the work, the grader cannot rule out another difference as the cause.
+			mayBeUnknown := all.mayBeUnknown || next.mayBeUnknown || regraded != ""
+			all = flaw{slices.Concat(all.edits, next.edits), mayBeUnknown, regraded, all.needsTags || next.needsTags}
 		}
 	}
 	return all
