@@ -1,6 +1,7 @@
 package export
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"reflect"
@@ -228,10 +229,7 @@ func (l *ladder) value(v any) string {
 		return ""
 	}
 	name := fmt.Sprintf("%T", v)
-	text, namesProcess := l.withNames(reflect.ValueOf(v))
-	if !namesProcess {
-		text = show.Values(v)
-	}
+	text := show.ValuesWith(v, l.processNames)
 	switch v := v.(type) {
 	case sim.Opaque:
 		name, text = v.Type, ""
@@ -247,51 +245,21 @@ func (l *ladder) value(v any) string {
 	return strings.Join(strings.Fields(text), " ")
 }
 
-// withNames writes a value as show.Values does, but gives each sim.ID the name of its process.
-// It reports whether it has found any.
-func (l *ladder) withNames(v reflect.Value) (text string, found bool) {
-	var parts []string
-	part := func(v reflect.Value) string {
-		text, inPart := l.withNames(v)
-		found = found || inPart
-		return text
+// processNames writes a sim.ID or a sim.Group with the names of the processes. For any other value, it returns "".
+func (l *ladder) processNames(v reflect.Value) string {
+	switch v.Type() {
+	case reflect.TypeFor[sim.ID]():
+		if id := v.Int(); id >= 0 && id < int64(len(l.trace.Names)) {
+			return l.trace.Names[id]
+		}
+	case reflect.TypeFor[sim.Group]():
+		var names []string
+		for _, member := range v.Seq2() {
+			names = append(names, cmp.Or(l.processNames(member), fmt.Sprint(member)))
+		}
+		return "{" + strings.Join(names, " ") + "}"
 	}
-	switch {
-	case v.Type() == reflect.TypeFor[sim.ID]() && v.Int() >= 0 && v.Int() < int64(len(l.trace.Names)):
-		return l.trace.Names[v.Int()], true
-	case v.Kind() == reflect.Interface && !v.IsNil():
-		if text = part(v.Elem()); strings.HasPrefix(text, "{") {
-			text = v.Elem().Type().Name() + text
-		}
-		return text, found
-	case writesItself(v.Type()):
-	case v.Kind() == reflect.Struct:
-		for i := range v.NumField() {
-			parts = append(parts, part(v.Field(i)))
-		}
-		return "{" + strings.Join(parts, " ") + "}", found
-	case v.Kind() == reflect.Slice || v.Kind() == reflect.Array:
-		for i := range v.Len() {
-			parts = append(parts, part(v.Index(i)))
-		}
-		if v.Type() == reflect.TypeFor[sim.Group]() {
-			return "{" + strings.Join(parts, " ") + "}", found
-		}
-		return "[" + strings.Join(parts, " ") + "]", found
-	case v.Kind() == reflect.Map:
-		for key, value := range v.Seq2() {
-			parts = append(parts, part(key)+":"+part(value))
-		}
-		slices.Sort(parts)
-		return "map[" + strings.Join(parts, " ") + "]", found
-	}
-	return fmt.Sprint(v), false
-}
-
-// writesItself reports whether a type chooses its own text. That of a sim.Group has only numbers, so it does not count.
-func writesItself(t reflect.Type) bool {
-	return t != reflect.TypeFor[sim.Group]() &&
-		slices.ContainsFunc([]reflect.Type{reflect.TypeFor[fmt.Stringer](), reflect.TypeFor[fmt.Formatter](), reflect.TypeFor[error]()}, t.Implements)
+	return ""
 }
 
 func blank(n int) []rune { return []rune(strings.Repeat(" ", n)) }
