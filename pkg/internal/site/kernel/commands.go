@@ -64,7 +64,7 @@ func (e *execution) commands(parts program.Parts, view *program.Book) error {
 }
 
 func needsTheLab(c program.Command) error {
-	return fmt.Errorf("`%s` does not work in a web page, which has no shell and knows only %%%%, %%args, %%env, %%exec, %%ls, %%rm and %%reset: %s", c.Name(), inTheLab)
+	return fmt.Errorf("`%s` does not work in a web page, which has no shell, and only the commands that %%help lists: %s", c.Name(), inTheLab)
 }
 
 func (e *execution) remove(keys []string, view *program.Book) {
