@@ -18,7 +18,7 @@ func TestFirefoxSavesAndLoads(t *testing.T) {
 	if _, err := findFirefox(); err != nil {
 		t.Fatal("run .ci/full firefox, which installs Firefox")
 	}
-	const written, progress = "Written in Firefox ✓", `{"share":0.5,"hints":2}`
+	const written, progress = "Written in Firefox ✓", `{"share":0.5,"hints":2,"earned":{}}`
 	site := publishWithoutGo(t)
 	open := func(t *testing.T) *firefox {
 		f := startFirefox(t, site.URL+coursePath+"lab/index.html?path="+clockExercise)
@@ -54,8 +54,7 @@ func TestFirefoxSavesAndLoads(t *testing.T) {
 		f.fileMenu("faultline:offline")
 		f.click(downloadButton)
 		f.await(offlineItem + `.textContent === "Works offline"`)
-		stored := fmt.Sprintf(`JSON.stringify(JSON.parse(localStorage.getItem(%q)), ["share", "hints"])`, clockProgress)
-		got := f.await(script(`panel.content.model.cells.get(0).sharedModel.getSource() + ` + stored))
+		got := f.await(script(fmt.Sprintf(`panel.content.model.cells.get(0).sharedModel.getSource() + localStorage.getItem(%q)`, clockProgress)))
 		if got != written+progress {
 			t.Errorf("the page has %s, want %s", got, written+progress)
 		}
