@@ -53,9 +53,10 @@ func TestADensePictureScrollsOnAPhone(t *testing.T) {
 	if !Value[bool](b, `(names => names.length === 4 && names.every(name => {
 		const original = [...document.querySelectorAll(".faultline-picture > svg > text")].find(text => text.textContent === name.textContent);
 		const [copy, row] = [name, original].map(text => text.getBoundingClientRect());
-		return copy.left >= 0 && row.left < 0 && Math.abs(copy.top - row.top) < 2;
+		return copy.left >= 0 && row.left < 0 && Math.abs(copy.top - row.top) < 2 &&
+			getComputedStyle(name).opacity === "1" && getComputedStyle(original).opacity === "0";
 	}))([...document.querySelectorAll(".rows text")])`) {
-		t.Error("the processes' names do not stay beside their lines")
+		t.Error("the processes' names do not stay beside their lines, or appear twice")
 	}
 	b.TabTo(picture)
 	b.Press("ArrowLeft")
@@ -63,6 +64,16 @@ func TestADensePictureScrollsOnAPhone(t *testing.T) {
 		t.Error("the tooltip of the last event is squeezed, or out of view")
 	}
 	b.Screenshot("picture-scrolled")
+}
+
+func TestAChartThatScrollsOpensAtItsAxis(t *testing.T) {
+	b := Start(t)
+	b.Open(page(t, chart.Bars(chart.Spec{Title: "Messages"}, chart.Bar{Name: "Raft", Value: 8}, chart.Bar{Name: "PBFT", Value: 24})))
+	b.Resize(260, 768) // the width of an output in the lab on a phone
+	b.Until(5*time.Second, "see that it scrolls", overflowsItsFrame+` && document.querySelector(".more").checkVisibility()`)
+	if left := Value[float64](b, frameOfPicture+`.scrollLeft`); left != 0 {
+		t.Errorf("the first %v pixels are hidden", left)
+	}
 }
 
 func TestAHistoryThatScrollsShowsItsVerdictOnAPhone(t *testing.T) {

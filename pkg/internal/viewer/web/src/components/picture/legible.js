@@ -1,6 +1,6 @@
 // Keeps a picture's labels legible where there is little room. A picture shrinks only until its smallest
 // label has leastPixels. Then its narrow layout takes its place if it has one, and otherwise it scrolls.
-// It then opens at its end, because that is where a run has its outcome.
+// A picture with named rows shows a run, and opens at its end, where the outcome is. Any other opens at its start.
 
 import { html, set, svg as shape } from "../../dom.js";
 import { marginsOf } from "./margins.js";
@@ -49,6 +49,7 @@ const rowLabels = (svg, width) => {
     const { x, y, width, height } = label.getBBox();
     copy.append(shape("rect", { x: x - 3, y: y - 1, width: width + 6, height: height + 2, rx: 2, fill: "#fff" }));
     copy.append(label.cloneNode(true));
+    label.classList.add("copied");
   }
   holder.append(copy);
   return holder;
@@ -66,10 +67,12 @@ const letScroll = (root, least, scrolls) => {
   });
   for (const part of root.querySelectorAll(".more, .rows, .margin")) part.remove();
   if (scrolls) {
-    const svg = /** @type {SVGSVGElement} */ (root.firstElementChild);
-    svg.after(rowLabels(svg, least), ...marginsOf(svg, least / svg.viewBox.baseVal.width));
+    const svg = /** @type {SVGSVGElement} */ (root.firstElementChild),
+      rows = rowLabels(svg, least),
+      hasNamedRows = [...rows.querySelectorAll("text")].some((label) => /^\p{L}/u.test(label.textContent ?? ""));
+    svg.after(rows, ...marginsOf(svg, least / svg.viewBox.baseVal.width));
     root.querySelector(".buttons")?.prepend(html("span", { class: "more" }, "← Scroll sideways →"));
-    root.scrollLeft = root.scrollWidth;
+    root.scrollLeft = hasNamedRows ? root.scrollWidth : 0;
   }
   root.onkeydown = (event) => {
     const direction = ["ArrowLeft", "", "ArrowRight"].indexOf(event.key) - 1;
