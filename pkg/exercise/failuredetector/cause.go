@@ -51,6 +51,10 @@ func (h *history) falseSuspicion(by, peer sim.ID, at time.Duration) *play.Proble
 		return play.Wrong(at, kind, "%s is running, but is suspected because it sent %s no heartbeat for %v.",
 			h.name(peer), h.name(by), gap.Round(100*ms)).Blame(peer, h.latest(peer, at, isTick).Step)
 	}
+	if heard.Kind == sim.EventStart { // The peer may not have started yet.
+		return play.Wrong(at, kind, "%s suspects %s after waiting only %v for its first heartbeat.",
+			h.name(by), h.name(peer), (suspected.At-heard.At).Round(ms)).Blame(by, suspected.Step)
+	}
 	return play.Wrong(at, kind, "%s suspects %s, which is running, after only %v of silence.",
 		h.name(by), h.name(peer), (suspected.At-heard.At).Round(ms)).Blame(by, suspected.Step)
 }
