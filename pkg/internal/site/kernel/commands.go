@@ -20,7 +20,8 @@ const help = `%% [ARGS]       runs the lines below it as the function main
 %rm NAMES       hides these declarations from this cell and all later ones
 %reset          hides all earlier declarations
 
-A web page has no other commands, and no shell. For those, ` + inTheLab + ".\n"
+A web page has no other commands, and no shell. For those,
+` + inTheLab + ".\n"
 
 // commands carries out the commands of a cell, with GoNB's messages. The view is what the cell sees.
 func (e *execution) commands(parts program.Parts, view *program.Book) error {
@@ -64,7 +65,7 @@ func (e *execution) commands(parts program.Parts, view *program.Book) error {
 }
 
 func needsTheLab(c program.Command) error {
-	return fmt.Errorf("`%s` does not work in a web page, which has no shell, and only the commands that %%help lists: %s", c.Name(), inTheLab)
+	return fmt.Errorf("`%s` does not work in a web page: %%help lists the commands that do. For a shell and GoNB's other commands, %s", c.Name(), inTheLab)
 }
 
 func (e *execution) remove(keys []string, view *program.Book) {
