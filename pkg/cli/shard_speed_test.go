@@ -77,15 +77,21 @@ func TestShardSpeed(t *testing.T) {
 	judge("class", func(o office) float64 {
 		right := o.read(filepath.Join(clone, "solutions/04b-lamport-clock.ipynb"))
 		for folder, students := range map[string]int{"warm": 1, "one": 8, "two": 8} {
+			o.write(folder+"/course.yaml", "timezone: UTC\nsecret: "+quizSecret+"\nexercises:\n  04b: {points: 50}\n")
 			for i := range students { // each program is new, so that no verdict or machine code is reused
 				unique := fmt.Sprintf("env.Disk().Sync(); if env.ID() < 0 { print(%d) }", time.Now().UnixNano())
-				o.write(fmt.Sprintf("%s/s%d/04b.ipynb", folder, i), strings.Replace(right, "env.Disk().Sync()", unique, 1))
+				o.write(fmt.Sprintf("%s/in/04b/s%d/04b.ipynb", folder, i), strings.Replace(right, "env.Disk().Sync()", unique, 1))
 			}
 		}
-		o.run(0, "grade @/warm --csv")
-		return o.speedup(
-			o.onCores("grade @/one --csv"),
-			o.onCores("grade @/two --shard 1/2 --out @/1.json", "grade @/two --shard 2/2 --out @/2.json"),
-			o.onCores("grade @/two --merge @ --csv"))
+		o.run(0, "class @/warm")
+		speedup := o.speedup(
+			o.onCores("class @/one"),
+			o.onCores("class @/two --shard 1/2", "class @/two --shard 2/2"),
+			o.onCores("class @/two"))
+		grades := o.read(o.path("two/out/grades.csv"))
+		if grades != o.read(o.path("one/out/grades.csv")) || strings.Count(grades, ",50\n") != 8 {
+			o.Errorf("the merged grades differ, or are not eight full marks:\n%s", grades)
+		}
+		return speedup
 	})
 }
