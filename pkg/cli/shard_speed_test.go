@@ -75,8 +75,9 @@ func TestShardSpeed(t *testing.T) {
 		return speedup * 2 / machine
 	})
 	judge("class", func(o office) float64 {
+		const class = 40 // A hash chooses each notebook's shard, so a small class often splits unevenly.
 		right := o.read(filepath.Join(clone, "solutions/04b-lamport-clock.ipynb"))
-		for folder, students := range map[string]int{"warm": 1, "one": 8, "two": 8} {
+		for folder, students := range map[string]int{"warm": 1, "one": class, "two": class} {
 			o.write(folder+"/course.yaml", "timezone: UTC\nsecret: "+quizSecret+"\nexercises:\n  04b: {points: 50}\n")
 			for i := range students { // each program is new, so that no verdict or machine code is reused
 				unique := fmt.Sprintf("env.Disk().Sync(); if env.ID() < 0 { print(%d) }", time.Now().UnixNano())
@@ -89,8 +90,8 @@ func TestShardSpeed(t *testing.T) {
 			o.onCores("class @/two --shard 1/2", "class @/two --shard 2/2"),
 			o.onCores("class @/two"))
 		grades := o.read(o.path("two/out/grades.csv"))
-		if grades != o.read(o.path("one/out/grades.csv")) || strings.Count(grades, ",50\n") != 8 {
-			o.Errorf("the merged grades differ, or are not eight full marks:\n%s", grades)
+		if grades != o.read(o.path("one/out/grades.csv")) || strings.Count(grades, ",50\n") != class {
+			o.Errorf("the merged grades differ, or are not all full marks:\n%s", grades)
 		}
 		return speedup
 	})
