@@ -33,8 +33,8 @@ func (d *webDriver) keepsOneRecord() {
 
 	visit("lab/index.html?path=" + clockExercise)
 	d.await(script(fmt.Sprintf(`panel.context.isReady && panel.content.model.toString().includes(%q)`, written)))
-	d.await(`!document.querySelector("#jupyterlab-splash")`) // it would take the click
-	d.click(`document.querySelector(".jp-Toolbar .faultline-home")`)
+	// The buttons move while the toolbar fills, so a click at the button's position can hit its neighbour.
+	d.await(`(document.querySelector(".jp-Toolbar .faultline-home").click(), true)`)
 	d.await(`document.querySelector(".faultline-home-page").innerText.includes("✓ 06 ")`)
 }
 
