@@ -1,6 +1,7 @@
 package simtest
 
 import (
+	"cmp"
 	"fmt"
 	"reflect"
 	"time"
@@ -8,45 +9,93 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// A package variable lets nodes communicate without messages, and survives their crashes. Repeating
-// a run does not expose it once it has reached its last value, or if each run resets it. But two
-// copies of a run that are made side by side disturb each other through it. A variable that
-// only collects statistics, or caches a pure function, disturbs nothing.
+// A package variable lets nodes communicate without messages, and survives their crashes. If it keeps
+// its value from one run to the next, the first run of all differs from its repetitions. If each run
+// resets it, two copies of a run that are made side by side disturb each other through it. A variable
+// that only collects statistics, or caches a pure function, does neither.
+
+// firstRun is a run without faults that was made before any other.
+type firstRun struct {
+	config sim.Config
+	nodes  func(sim.ID) sim.Node
+	end    time.Duration
+	// stages are copies of the run that were stopped after 1, 2, 4 and so on events. They were made in
+	// this order, so the first that changed a variable still found its initial value.
+	stages []*sim.World
+}
 
 // checkApart returns an error if the nodes depend on memory outside their world. It must come
 // before any other run, which could leave such memory in a state that no longer changes.
-func (s *Spec) checkApart() error {
+func (s *Spec) checkApart() (*firstRun, error) {
 	calm, c := s.calm()
-	difference := disturbance(c, calm.nodes(c), s.duration(), 0)
-	if difference == "" {
-		return nil
+	first := &firstRun{config: c, nodes: calm.nodes(c), end: s.duration()}
+	first.makeStages()
+	err := first.repeat()
+	if err == nil {
+		err = disturbance(c, first.nodes, first.end, 0)
+	}
+	if err == nil {
+		return first, nil
 	}
 	a := auditor{timers: timers{}}
-	if err := a.audit(calm, c, s.duration()); err != nil {
-		return err // it names the event
+	return nil, cmp.Or(a.audit(calm, c, first.end), err) // the audit may name the event
+}
+
+func (r *firstRun) makeStages() {
+	for events, goesOn := uint64(1), true; goesOn; events *= 2 {
+		w, err := sim.New(r.config, r.nodes)
+		if err != nil {
+			return // the search will report it
+		}
+		goesOn = runUpTo(w, events, r.end)
+		r.stages = append(r.stages, w)
 	}
-	return notApart(difference)
 }
 
-func notApart(difference string) error {
-	return fmt.Errorf("the nodes are not deterministic, or share a variable: two copies of one run, made side by side, differ in %s; "+
-		"turn each variable that a node changes into a field of that node, and do not depend on the order of a map", difference)
+// repeat makes the run again, and returns an error if it takes another course. At each stage, a run
+// with another seed comes between, which may overwrite a variable that each run sets once.
+func (r *firstRun) repeat() error {
+	w, err := sim.New(r.config, r.nodes)
+	if err != nil {
+		return nil // the search will report it
+	}
+	for i, stage := range r.stages {
+		runUpTo(w, 1<<i, r.end)
+		p := pair{a: stage, b: w, nodes: r.config.Nodes}
+		if difference := p.difference(); difference != "" {
+			return notApart("the first run and a repetition of it", difference)
+		}
+		c := r.config
+		c.Seed += uint64(1 + i)
+		if other, err := sim.New(c, r.nodes); err == nil {
+			runUpTo(other, 2<<i, r.end)
+		}
+	}
+	return nil
 }
 
-// disturbance makes a run twice, taking turns after each event, and returns what differs between the
-// two, or "". The second begins once the first has had lead events.
-func disturbance(c sim.Config, nodes func(sim.ID) sim.Node, end time.Duration, lead uint64) string {
+func notApart(runs, difference string) error {
+	return fmt.Errorf("the nodes are not deterministic, or share a variable: %s differ in %s; "+
+		"turn each variable that a node changes into a field of that node, and do not depend on the order of a map", runs, difference)
+}
+
+// disturbance makes a run twice, taking turns after each event, and returns an error if the
+// two differ. The second begins once the first has had lead events.
+func disturbance(c sim.Config, nodes func(sim.ID) sim.Node, end time.Duration, lead uint64) error {
 	first, err := sim.New(c, nodes)
 	if err != nil {
-		return "" // the search will report it
+		return nil // the search will report it
 	}
 	runUpTo(first, lead, end)
 	second, err := sim.New(c, nodes)
 	if err != nil {
-		return ""
+		return nil
 	}
 	p := pair{a: first, b: second, nodes: c.Nodes}
-	return p.follow(end, maxEvents)
+	if difference := p.follow(end, maxEvents); difference != "" {
+		return notApart("two copies of one run, made side by side,", difference)
+	}
+	return nil
 }
 
 // runUpTo runs a world until it has had so many events. It returns false if the run ends before.

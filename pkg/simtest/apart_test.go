@@ -53,27 +53,97 @@ func TestAVariableOutsideTheNodesDoesNotPass(t *testing.T) {
 		}
 		return squares[number]
 	}
+	raise := func(number int) { shared = max(shared, number/5) }
+	count := func(int) { shared++ }
+	read := func(int) int { return shared }
+	const repeated, sideBySide = "the first run and a repetition of it", "two copies of one run, made side by side,"
 	for name, c := range map[string]struct {
-		node   teller
-		passes bool
+		node teller
+		runs string // that differ, if any
 	}{
-		"it reaches its last value in the first run": {node: teller{start: keep, sent: ignore, credit: deduplicate}},
-		"each run resets it":                         {node: teller{start: reset, sent: ignore, credit: deduplicate}},
-		"it stands in for a message":                 {node: teller{start: reset, sent: func(n int) { shared = n }, credit: func(int) int { return shared }}},
-		"it only counts":                             {node: teller{start: keep, sent: func(int) { shared++ }, credit: func(n int) int { return n }}, passes: true},
-		"it is a cache":                              {node: teller{start: keep, sent: ignore, credit: cached}, passes: true},
+		"it reaches its last value in the first run": {teller{start: keep, sent: ignore, credit: deduplicate}, repeated},
+		"all copies raise it at the same event":      {teller{start: keep, sent: raise, credit: read}, repeated},
+		"each run resets it":                         {teller{start: reset, sent: ignore, credit: deduplicate}, sideBySide},
+		"it stands in for a message":                 {teller{start: reset, sent: func(n int) { shared = n }, credit: read}, sideBySide},
+		"it only counts":                             {teller{start: keep, sent: count, credit: func(n int) int { return n }}, ""},
+		"it is a cache":                              {teller{start: keep, sent: ignore, credit: cached}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			shared = 0
 			spec := simtest.Spec{Nodes: 2, Runs: 20, Invariant: func(simtest.State) error { return nil }}
 			spec.New = func(sim.ID) sim.Node { return new(c.node) }
-			if c.passes {
+			if c.runs == "" {
 				expect(t, spec, "")
 			} else {
-				expectError(t, spec, "share a variable: two copies of one run, made side by side, differ in the field balance")
+				expectError(t, spec, "share a variable: "+c.runs+" differ in the field balance")
 			}
 		})
 	}
+}
+
+// poller looks at a flag ten times a second. Node 0 sets it after a second, or when it restarts.
+type poller struct {
+	onRestart bool
+	isSet     bool
+}
+
+var polled bool
+
+func (p *poller) Start(env sim.Env) {
+	if p.onRestart && env.Now() > 0 {
+		polled = true
+	}
+	p.Timer(env, "poll")
+}
+
+func (p *poller) Timer(env sim.Env, _ string) {
+	if !p.onRestart && env.ID() == 0 && env.Now() >= time.Second {
+		polled = true
+	}
+	p.isSet = polled
+	env.SetTimer("poll", 100*time.Millisecond)
+}
+
+func (*poller) Receive(sim.Env, sim.ID, any) {}
+
+func TestAVariableThatIsSetOnceDoesNotPass(t *testing.T) {
+	for name, c := range map[string]struct {
+		onRestart  bool
+		exhaustive *simtest.Bounds
+	}{
+		"in every run":            {},
+		"only after a crash":      {onRestart: true},
+		"in an exhaustive search": {exhaustive: &simtest.Bounds{Timers: 2}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			polled = false
+			spec := simtest.Spec{Nodes: 2, Faults: simtest.Faults{Crashes: 1}, Exhaustive: c.exhaustive}
+			spec.Invariant = func(simtest.State) error { return nil }
+			spec.New = func(sim.ID) sim.Node { return &poller{onRestart: c.onRestart} }
+			expectError(t, spec, "share a variable: the first run and a repetition of it differ in the field isSet")
+		})
+	}
+}
+
+// drawer agrees on a number without sending it: node 0 draws one, and the others read it a little later.
+type drawer struct{ decision uint64 }
+
+var drawn uint64
+
+func (d *drawer) Start(env sim.Env) {
+	if env.ID() == 0 {
+		drawn = env.Rand().Uint64()
+		sim.Broadcast(env, Beat(0))
+	}
+}
+
+func (d *drawer) Receive(sim.Env, sim.ID, any) { d.decision = drawn }
+func (*drawer) Timer(sim.Env, string)          {}
+
+func TestAVariableThatEachRunSetsOnceDoesNotPass(t *testing.T) {
+	spec := simtest.Spec{Nodes: 3, New: func(sim.ID) sim.Node { return &drawer{} }}
+	spec.Invariant = func(simtest.State) error { return nil }
+	expectError(t, spec, "share a variable: the first run and a repetition of it differ in the field decision")
 }
 
 // suspecter suspects its peer after a silence, which it measures with its clock.
@@ -109,5 +179,42 @@ func TestADeadlineOnTheClockIsReachedOrNamed(t *testing.T) {
 	says(t, expect(t, spec(30*time.Minute, accurate), ""), `^50 runs passed`, "never reached: the nodes compare their clocks with a deadline of up to 51m12s")
 	if r := expect(t, spec(time.Second, anything), ""); strings.Contains(r.String(), "deadline") {
 		t.Errorf("the ordinary runs reach a deadline of a second, but the result is: %v", r)
+	}
+}
+
+// evicter evicts its peer after a long silence. It reads its clock only once it has missed two beats.
+type evicter struct {
+	missed  int
+	since   time.Duration
+	evicted bool
+}
+
+func (e *evicter) Start(env sim.Env) { e.Timer(env, "beat") }
+
+func (e *evicter) Timer(env sim.Env, _ string) {
+	e.missed++
+	if e.missed == 3 {
+		e.since = env.Now()
+	} else if e.missed > 3 && env.Now()-e.since > 10*time.Second {
+		e.evicted = true
+	}
+	sim.Broadcast(env, Beat(0))
+	env.SetTimer("beat", 100*time.Millisecond)
+}
+
+func (e *evicter) Receive(sim.Env, sim.ID, any) { e.missed = 0 }
+
+func TestADeadlineThatIsReadOnlyUnderFaultsIsReached(t *testing.T) {
+	for name, faults := range map[string]simtest.Faults{"crashes": {Crashes: 1}, "pauses": {Pauses: 1}, "partitions": {Partitions: 1}} {
+		t.Run(name, func(t *testing.T) {
+			spec := simtest.Spec{Nodes: 2, Runs: 50, Faults: faults, New: func(sim.ID) sim.Node { return &evicter{} }}
+			spec.Invariant = func(s simtest.State) error {
+				if s.Up(0) && s.Node(0).(*evicter).evicted {
+					return errors.New("the peer is evicted")
+				}
+				return nil
+			}
+			expect(t, spec, "the peer is evicted")
+		})
 	}
 }

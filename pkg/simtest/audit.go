@@ -37,10 +37,7 @@ func (a *auditor) audit(s *Spec, c sim.Config, end time.Duration) error {
 	checked := w.Run(end)
 	if checked.Why != sim.Failed {
 		c.Check = false
-		if difference := disturbance(c, nodes, end, w.Steps()/2); difference != "" {
-			return notApart(difference)
-		}
-		return nil
+		return disturbance(c, nodes, end, w.Steps()/2)
 	}
 	complaint := withoutSeed(checked.Err)
 	if changesWith(c, nodes, end, tap{copies: true}) {

@@ -35,7 +35,7 @@ func Check(t *testing.T, spec Spec) {
 		test, dir := t.Name(), folderOf(t.Name())
 		files, _ := filepath.Glob(filepath.Join(dir, "*.json")) // folderOf leaves no pattern in dir
 		if len(files) > 0 {
-			if err := spec.checkApart(); err != nil { // a replay could hide it from the search
+			if _, err := spec.checkApart(); err != nil { // a replay could hide it from the search
 				t.Fatalf("simtest: %v", err)
 			}
 			spec.adapt()

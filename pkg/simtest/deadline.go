@@ -1,6 +1,8 @@
 package simtest
 
 import (
+	"cmp"
+	"context"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -23,12 +25,46 @@ type clocks struct {
 type deadlineProbe struct {
 	spec   *Spec
 	config sim.Config
+	end    time.Duration
 }
 
-// deadline returns an upper bound of the longest deadline that the nodes read from their clocks,
+// findDeadline returns an upper bound of the longest deadline that the nodes read from their clocks,
 // which is less than twice that deadline. It returns 0 if it finds none above least.
-func (p deadlineProbe) deadline(least time.Duration) time.Duration {
+func (s *Spec) findDeadline(least time.Duration) time.Duration {
+	calm, c := s.calm()
 	length := least
+	for _, p := range append([]deadlineProbe{{calm, c, s.duration()}}, s.probesWithFaults()...) {
+		length = p.raise(length)
+	}
+	if length == least {
+		return 0
+	}
+	return min(length, longestDeadline)
+}
+
+// probesWithFaults returns probes for a few runs with faults. A node may look at a
+// deadline only after a restart, or while a peer is silent.
+func (s *Spec) probesWithFaults() (probes []deadlineProbe) {
+	plain := *s
+	plain.Invariant, plain.Eventually, plain.Sometimes = nil, nil, nil
+	plain.Faults.ClockJumps = 0 // they would add to the probe's own jumps
+	rules := plain.rules()
+	rules.Passed = func(w *sim.World, _ int) error {
+		if w.Stats().Events > affordable {
+			return errTooLong
+		}
+		c := w.Schedule()
+		c.Record, c.Budget = 0, sim.Budget{Events: affordable}
+		probes = append(probes, deadlineProbe{&plain, c, w.Now()})
+		return nil
+	}
+	runs := min(cmp.Or(s.Runs, defaultRuns), ordinaryRuns)
+	_, _ = plain.searchUnder(context.Background(), rules, plain.newCoverage(), runs) // the search will report any error
+	return probes
+}
+
+// raise doubles a length until it exceeds each deadline that shows in the probe's run.
+func (p deadlineProbe) raise(length time.Duration) time.Duration {
 	for _, event := range p.readings() {
 		// If even the longest jumps differ, the nodes compute with the time, as in the number of a round.
 		if !p.matters(event, length) || p.matters(event, longestDeadline) {
@@ -39,10 +75,7 @@ func (p deadlineProbe) deadline(least time.Duration) time.Duration {
 			length *= 2
 		}
 	}
-	if length == least {
-		return 0
-	}
-	return min(length, longestDeadline)
+	return length
 }
 
 // readings returns a sample of the events in which a node reads its clock, mostly early ones.
@@ -51,7 +84,7 @@ func (p deadlineProbe) readings() (events []uint64) {
 	if w == nil {
 		return nil
 	}
-	for count, next := 0, 1; runUpTo(w, w.Steps()+1, p.spec.duration()); clocks.isRead = false {
+	for count, next := 0, 1; runUpTo(w, w.Steps()+1, p.end); clocks.isRead = false {
 		if !clocks.isRead {
 			continue
 		}
@@ -72,14 +105,14 @@ func (p deadlineProbe) matters(event uint64, length time.Duration) bool {
 		return false
 	}
 	worlds := pair{a: a, b: b, nodes: p.spec.Nodes, ignoresTimes: true}
-	return worlds.follow(p.spec.duration(), followed) != ""
+	return worlds.follow(p.end, followed) != ""
 }
 
 // jumped returns a world that is about to have an event, and whose clocks have just jumped.
 func (p deadlineProbe) jumped(event uint64, by time.Duration) *sim.World {
 	w, clocks := p.world()
 	if w != nil {
-		runUpTo(w, event-1, p.spec.duration())
+		runUpTo(w, event-1, p.end)
 		clocks.ahead = by
 	}
 	return w

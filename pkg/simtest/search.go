@@ -56,10 +56,19 @@ func (s *Spec) search(ctx context.Context) (Result, error) {
 	if err := s.validate(); err != nil {
 		return Result{}, err
 	}
-	if s.Exhaustive != nil {
-		return s.searchAll(ctx)
+	first, err := s.checkApart()
+	if err != nil {
+		return Result{}, err
 	}
-	return s.searchRandom(ctx)
+	search := s.searchRandom
+	if s.Exhaustive != nil {
+		search = s.searchAll
+	}
+	result, err := search(ctx)
+	if err != nil {
+		return Result{}, err
+	}
+	return result, first.repeat() // a node may have changed a variable only under faults
 }
 
 func (s *Spec) rules() explore.Rules {

@@ -156,7 +156,7 @@ func TestSettingsWithoutEffectAreRefused(t *testing.T) {
 func TestNodesThatAreNotDeterministicAreReported(t *testing.T) {
 	calls := 0
 	expect(t, once(func(sim.Env) {
-		if calls++; calls == 60 { // in a run that is not audited
+		if calls++; calls == 160 { // in a run that is not audited
 			panic("only once")
 		}
 	}), "not deterministic")
