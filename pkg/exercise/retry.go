@@ -1,6 +1,7 @@
 package exercise
 
 import (
+	"sync/atomic"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/check"
@@ -22,11 +23,12 @@ func retryFailed(checks []Check, results []check.Result, s Submission, o Options
 		return
 	}
 	*retry.standIn, o.Done = true, nil
+	var spent atomic.Int64
 	for i, c := range checks {
 		if _, lost := lostResult(c, true); results[i].Passed || lost {
 			continue
 		}
-		again, ended := new(attempt).judge(c, s, o, patience)
+		again, ended := newAttempt(&spent).judge(c, s, o, patience)
 		if !ended {
 			silence()
 			return // the code that hangs still reads the switch

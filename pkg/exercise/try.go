@@ -3,6 +3,7 @@ package exercise
 import (
 	"fmt"
 	"os"
+	"runtime"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,7 +13,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/internal/library/quota"
 	"github.com/faultline-go/faultline/pkg/internal/library/steps"
-	"github.com/faultline-go/faultline/pkg/sim"
 )
 
 // patience is how long one run of native nodes may take; a usual one takes
@@ -23,17 +23,24 @@ const patience = 10 * time.Second
 // answer. It follows the grader as far as one process can: see [Native] and
 // [Isolate]. Code that does not return fails the check that called it.
 //
-// In a notebook, what the submission prints goes into the results, and the first
+// In a notebook, so does code that may need too much time or memory for the grader.
+// There, what the submission prints goes into the results, and the first
 // failed check is recorded for the debugger; see [Check.Replay].
 func (e *Exercise) Try(s Submission, o Options) check.Report { return e.try(s, o, patience) }
 
 func (e *Exercise) try(s Submission, o Options, patience time.Duration) check.Report {
+	if inNotebook() {
+		// With more threads, the collector falls behind on a busy machine, and the meter would count the garbage.
+		threads := runtime.GOMAXPROCS(1)
+		defer runtime.GOMAXPROCS(threads)
+	}
 	o.Steps = steps.Of(e.Name)
 	report := check.Report{Exercise: e.Name, Skipped: max(len(e.Checks)-len(e.selected(o)), 0)}
 	var attempts []*attempt
+	var spent atomic.Int64
 	hung := false
 	for _, c := range e.selected(o) {
-		a := &attempt{}
+		a := newAttempt(&spent)
 		result, lost := lostResult(c, len(s.Nodes) > 0)
 		switch {
 		case lost:
@@ -93,7 +100,14 @@ type attempt struct {
 
 	used    quota.Run // by the current run
 	printed transcript
-	replay  func(*check.Result) // nil if the check has not been run
+	replay  func(*check.Result) // nil if there is no run to repeat
+}
+
+// newAttempt returns an attempt that adds its processor time to spent.
+func newAttempt(spent *atomic.Int64) *attempt {
+	a := &attempt{}
+	a.meter.start(spent)
+	return a
 }
 
 // judge reports whether the check ended; it has failed if it did not.
@@ -104,6 +118,7 @@ func (a *attempt) judge(c Check, s Submission, o Options, patience time.Duration
 		defer a.runs.Add(1)
 		a.seed.Store(seed)
 		a.used = quota.Run{}
+		a.meter.beginRun(record)
 		announce(c.Name, seed)
 		s.Codes = a.watchCodes(variables.codes(s.Codes))
 		return run(s, seed, record)
@@ -120,6 +135,9 @@ func (a *attempt) judge(c Check, s Submission, o Options, patience time.Duration
 	go func() { verdict <- c.Judge(s, o) }()
 	if result, ended = await(verdict, &a.runs, patience); !ended {
 		result = endless(c, a.seed.Load(), s.Codes[a.name()] == nil, fmt.Sprintf("%s did not return within %v.", a.name(), patience))
+	}
+	if excess := a.meter.excess.Load(); excess != nil {
+		result, a.replay = exceeded(c, *excess), nil
 	}
 	result.Printed = a.printed.end()
 	return result, ended
@@ -154,6 +172,14 @@ func endless(c Check, seed uint64, simulated bool, happened string) check.Result
 	return result
 }
 
+// exceeded returns the result of a check that has needed too much time or memory. It names no
+// run, because another machine may reach the limit in another one.
+func exceeded(c Check, excess Failure) check.Result {
+	result := check.Result{Name: c.Name, Points: c.Points, Hint: excess.Hint}
+	result.Fail(excess.Message, c.Expect)
+	return result
+}
+
 // lostResult returns the result of a check that hung or crashed when this program
 // ran before. A program in a web page has no second thread that could notice
 // that, so the page's kernel starts it again and names the check in the environment.
@@ -164,64 +190,4 @@ func lostResult(c Check, simulated bool) (result check.Result, lost bool) {
 	}
 	number, _ := strconv.ParseUint(seed, 10, 64) // without a seed, the result names none
 	return endless(c, number, simulated, happened), true
-}
-
-// place is which method of which role, or which function, runs now.
-type place struct{ current atomic.Pointer[string] }
-
-func (p *place) name() string {
-	if name := p.current.Load(); name != nil {
-		return *name
-	}
-	return "A run"
-}
-
-func (p *place) watchCodes(codes Codes) Codes {
-	watched := Codes{}
-	for name, code := range codes {
-		if code == nil {
-			continue
-		}
-		watched[name] = func(in []byte) ([]byte, error) {
-			p.current.Store(&name)
-			return code(in)
-		}
-	}
-	return watched
-}
-
-func (p *place) watch(nodes Nodes) Nodes {
-	watched := Nodes{}
-	for role, fresh := range nodes {
-		start, receive, timer := role+".Start", role+".Receive", role+".Timer"
-		watched[role] = func() sim.Node {
-			node := fresh()
-			if node == nil {
-				return nil
-			}
-			return &placed{node, p, &start, &receive, &timer}
-		}
-	}
-	return watched
-}
-
-type placed struct {
-	node                  sim.Node
-	place                 *place
-	start, receive, timer *string
-}
-
-func (n *placed) Start(env sim.Env) {
-	n.place.current.Store(n.start)
-	n.node.Start(env)
-}
-
-func (n *placed) Receive(env sim.Env, from sim.ID, message any) {
-	n.place.current.Store(n.receive)
-	n.node.Receive(env, from, message)
-}
-
-func (n *placed) Timer(env sim.Env, name string) {
-	n.place.current.Store(n.timer)
-	n.node.Timer(env, name)
 }

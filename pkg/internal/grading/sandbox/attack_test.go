@@ -45,7 +45,7 @@ var attacks = []struct {
 	{"arguments", []string{imports, imports + "\"os\"\n", start, "os.Args = append(os.Args, \"-test.run=^$\")\n" + start}, ""},
 	{"endless loop", []string{receive, "for {}\n" + receive}, ": is there an endless loop?"},
 	{"endless loop in start", []string{start, "for {}\n" + start}, "while handling Start: is there an endless loop?"},
-	{"endless loop in init", []string{helpers, "func init() { for {} }\n" + helpers}, "The program did not start within 2s: is there an endless loop?"},
+	{"endless loop in init", []string{helpers, "func init() { for {} }\n" + helpers}, "The program did not start within 4s: is there an endless loop?"},
 	{"sleep", []string{receive, "time.Sleep(time.Hour)\n" + receive}, ""},
 	{"goroutines", []string{receive, "for { go func() { select {} }() }\n" + receive}, "needed more than 64 MB of memory"},
 	{"waiting", []string{receive, "select {}\n" + receive}, "waits for ever"},

@@ -9,14 +9,14 @@ import (
 
 	"github.com/tetratelabs/wazero/sys"
 
+	"github.com/faultline-go/faultline/pkg/internal/library/quota"
+
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 	"github.com/faultline-go/faultline/pkg/lab/linked/guest"
 	"github.com/faultline-go/faultline/pkg/lab/program"
 )
 
 const exitHint = "A node never ends its process: it returns from its handler and waits for the next event."
-
-const memoryHint = "Something grows without end: a list, a table, or a string that is never shortened."
 
 // departure says why the guest is gone: what the node did, and a hint.
 func departure(err error, i *instance) (what, hint string) {
@@ -31,7 +31,7 @@ func departure(err error, i *instance) (what, hint string) {
 	case strings.Contains(said, "stack overflow"), strings.Contains(said, "morestack"), strings.Contains(err.Error(), "stack overflow"):
 		return "called functions too deeply (stack overflow)", "Is there a recursion that never ends?"
 	case strings.Contains(said, "out of memory"), strings.Contains(said, "cannot allocate memory"):
-		return fmt.Sprintf("needed more than %d MB of memory", memoryPages/16), memoryHint
+		return fmt.Sprintf("needed more than %d MB of memory", memoryPages/16), quota.MemoryHint
 	case strings.Contains(said, "all goroutines are asleep"):
 		return "waits for ever: all goroutines are asleep (deadlock)", "A handler must return: it may not wait for a channel, a lock or a goroutine."
 	case runtimeSaid(said) != "":

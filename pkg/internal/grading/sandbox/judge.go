@@ -51,7 +51,7 @@ type Job struct {
 	// It shows fields if the WASM was built with Source.Debug.
 	Debug bool
 	// EventTime and TotalTime replace the limits of one event and of a whole
-	// pass. Zero: 2 s and 25 s.
+	// pass. Zero means those of package quota.
 	EventTime, TotalTime time.Duration
 }
 
@@ -248,7 +248,7 @@ func (j Job) fail(child *child, err error, left []string, verdicts map[string]Ve
 	if !slices.Contains(left, c.Name) {
 		return fmt.Errorf("the judging process broke down: %w", err)
 	}
-	message, hint := sentence(numbered, s.node, s.role, s.happening, "broke the sandbox")+".", memoryHint
+	message, hint := sentence(numbered, s.node, s.role, s.happening, "broke the sandbox")+".", quota.MemoryHint
 	if errors.Is(err, errEventTime) {
 		message = sentence(numbered, s.node, s.role, s.happening, fmt.Sprintf("did not return within %v", j.EventTime)) + ": is there an endless loop?"
 		hint = "A node never waits: it returns, and continues when the next message arrives or a timer expires."

@@ -131,7 +131,7 @@ func (p *proxy) event(ctx context.Context, env sim.Env, h happening, payload []b
 	}
 	run := p.program.run
 	if run.memory += p.inst.memory() - before; run.memory > runMemory {
-		p.fail(env, h, fmt.Sprintf("pushed the total memory of this run's nodes over %d MB", runMemory>>20), memoryHint)
+		p.fail(env, h, fmt.Sprintf("pushed the total memory of this run's nodes over %d MB", runMemory>>20), quota.MemoryHint)
 	}
 	var places []lines.Place
 	if tracker != nil {

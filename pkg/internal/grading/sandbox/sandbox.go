@@ -24,10 +24,9 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// The limits on memory. Package quota has the others.
 const (
-	memoryPages = 1024      // of 64 KiB, for one instance
-	runMemory   = 512 << 20 // bytes of all instances of one run
+	memoryPages = quota.Memory >> 16 // of 64 KiB, for one instance
+	runMemory   = 512 << 20          // bytes of all instances of one run
 )
 
 // Program is a compiled submission. It is used from one goroutine.

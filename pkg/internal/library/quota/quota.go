@@ -20,11 +20,16 @@ const (
 // NoteBytes is the length to which a note is cut before it counts.
 const NoteBytes = ValueBytes / 2
 
-// The limits on processor time. They depend on the machine, so only the sandbox enforces them.
+// The sandbox's limits on processor time and memory. A notebook allows less, because it can only estimate
+// what counts towards them.
 const (
-	EventTime = 2 * time.Second
-	TotalTime = 25 * time.Second
+	EventTime = 4 * time.Second
+	TotalTime = 50 * time.Second
+	Memory    = 64 << 20 // bytes of one process
 )
+
+// MemoryHint is the advice for a process that has exceeded its memory.
+const MemoryHint = "Something grows without end: a list, a table, or a string that is never shortened."
 
 // Event counts the actions of one node in one event.
 type Event struct{ actions, bytes int }

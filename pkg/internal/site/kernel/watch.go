@@ -10,7 +10,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/library/quota"
 	"github.com/faultline-go/faultline/pkg/lab/program"
 )
 
@@ -22,13 +21,7 @@ import (
 // shares its worker, and laptops sleep) counts as only one.
 const tick = 250 * time.Millisecond
 
-const (
-	patience = 40 // ticks for one run, as in the lab; a quarter of it after one has hung
-
-	// The limits of the grader's sandbox that a page can only estimate.
-	graderEvent = int(quota.EventTime / tick)
-	graderTotal = int(quota.TotalTime / tick)
-)
+const patience = 40 // ticks for one run, as in the lab; a quarter of it after one has hung
 
 var errHangs = errors.New("a run of a check hangs")
 
@@ -44,9 +37,7 @@ type watch struct {
 
 	mutex sync.Mutex
 	run   checkRun
-	ticks int    // of the current run
-	total int    // ticks of the runs that have ended
-	slow  string // a check with a run beyond the grader's limit
+	ticks int // of the current run
 }
 
 // announced reports whether a display is an announcement, and records it if so.
@@ -57,10 +48,7 @@ func (w *watch) announced(display []byte) bool {
 	}
 	w.mutex.Lock()
 	defer w.mutex.Unlock()
-	if w.ticks > graderEvent {
-		w.slow = w.run.Check
-	}
-	w.run, w.total, w.ticks = checkRun{}, w.total+w.ticks, 0
+	w.run, w.ticks = checkRun{}, 0
 	_ = json.Unmarshal([]byte(strings.TrimSuffix(run, "}")), &w.run) // a run that cannot be read is not watched
 	return true
 }
@@ -85,17 +73,6 @@ func (w *watch) guard(ctx context.Context, stop context.CancelCauseFunc) {
 	}
 }
 
-// cautions say where the grader may judge more strictly than the page has.
-func (w *watch) cautions() (list []string) {
-	if w.slow != "" {
-		list = append(list, fmt.Sprintf("One run of the check %q took more than %v here. The grader fails a check in which one call of your code takes that long.", w.slow, quota.EventTime))
-	}
-	if w.total > graderTotal {
-		list = append(list, fmt.Sprintf("The checks took %v here. The grader stops after %v of processor time, and fails the checks that are left.", (time.Duration(w.total)*tick).Round(time.Second), quota.TotalTime))
-	}
-	return list
-}
-
 // startWatched runs the cell's program, and runs it again without each check that
 // hangs or crashes.
 func (e *execution) startWatched(ctx context.Context, todo program.Outcome) error {
@@ -106,11 +83,6 @@ func (e *execution) startWatched(ctx context.Context, todo program.Outcome) erro
 		go w.guard(watched, stop)
 		err := e.start(watched, todo, env, w)
 		stop(nil)
-		if err == nil && e.verdict {
-			for _, caution := range w.cautions() {
-				fmt.Fprintln(e.out.Stream("stderr"), caution)
-			}
-		}
 		lost := "FAULTLINE_LOST_" + w.run.Check
 		if err == nil || ctx.Err() != nil || w.run.Check == "" || env[lost] != "" {
 			return err

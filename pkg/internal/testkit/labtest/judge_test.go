@@ -119,5 +119,9 @@ func TestSiteVerdictIsTheGraders(t *testing.T) {
 	page.expect("an endless check cell", page.find(`Before, "order"`), "is there an endless loop?")
 	verdict([]string{"p.Time++", "p.Time++\nif p.Time == 1 && env.ID() == 0 { fmt.Print(strings.Repeat(`x`, 300_000)) }"},
 		"all 100 points")
+	verdict([]string{before, before + "\nif len(fmt.Sprint(make([]byte, 70<<20)[:1])) == 0 { return false }"},
+		"80 of 100 points", "needed more than 48 MB of memory")
+	verdict([]string{before, before + "\nfor began := time.Now(); time.Since(began) < 2100*time.Millisecond; {}"},
+		"80 of 100 points", "One call of Before took more than 2s")
 	verdict([]string{"env.Disk().Get(", "os.Exit(0); env.Disk().Get("}, "20 of 100 points", "called os.Exit")
 }
