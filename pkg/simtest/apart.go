@@ -14,6 +14,10 @@ import (
 // resets it, two copies of a run that are made side by side disturb each other through it. A variable
 // that only collects statistics, or caches a pure function, does neither.
 
+// setOnce is the limit of these checks. If the first event that uses a variable also gives it its final
+// value, the program does exactly what it would do with a constant, and no later run can show otherwise.
+const setOnce = "a package variable that the nodes set once and never reset may have gone unnoticed"
+
 // firstRun is a run without faults that was made before any other.
 type firstRun struct {
 	config sim.Config

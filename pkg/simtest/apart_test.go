@@ -73,7 +73,7 @@ func TestAVariableOutsideTheNodesDoesNotPass(t *testing.T) {
 			spec := simtest.Spec{Nodes: 2, Runs: 20, Invariant: func(simtest.State) error { return nil }}
 			spec.New = func(sim.ID) sim.Node { return new(c.node) }
 			if c.runs == "" {
-				expect(t, spec, "")
+				says(t, expect(t, spec, ""), "a package variable that the nodes set once and never reset may have gone unnoticed")
 			} else {
 				expectError(t, spec, "share a variable: "+c.runs+" differ in the field balance")
 			}

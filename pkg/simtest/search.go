@@ -68,6 +68,9 @@ func (s *Spec) search(ctx context.Context) (Result, error) {
 	if err != nil {
 		return Result{}, err
 	}
+	if result.Err == nil && s.Exhaustive == nil && !s.isInNotebook {
+		result.limits = append(result.limits, setOnce)
+	}
 	return result, first.repeat() // a node may have changed a variable only under faults
 }
 
