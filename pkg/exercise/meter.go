@@ -74,15 +74,14 @@ func (m *meter) measure(name string, allocated *uint64, call func()) {
 
 func (m *meter) checkTime(name string, took time.Duration) {
 	const reason = "The grader allows %v, but may be %d times slower than this notebook."
-	const hint = "Look for work that can be avoided, such as a long loop, or a list that is copied or sorted again and again."
 	eventLimit, totalLimit := quota.EventTime/slowdown(), quota.TotalTime/slowdown()
 	spent := m.spent.Add(int64(min(took, eventLimit))) // the grader would have ended the call
 	if took > eventLimit {
 		message := fmt.Sprintf("One call of %s took more than %v. "+reason, name, eventLimit, quota.EventTime, slowdown())
-		m.excess.Store(&Failure{Message: message, Hint: hint})
+		m.excess.Store(&Failure{Message: message, Hint: quota.TimeHint})
 	} else if time.Duration(spent) > totalLimit {
 		message := fmt.Sprintf("Your code has taken more than %v in all. "+reason, totalLimit, quota.TotalTime, slowdown())
-		m.excess.Store(&Failure{Message: message, Hint: hint})
+		m.excess.Store(&Failure{Message: message, Hint: quota.TimeHint})
 	}
 }
 
@@ -96,7 +95,12 @@ func (m *meter) checkMemory(name string, allocated *uint64) {
 	}
 	const reason = "The grader allows %d MB for each process, including what Go itself needs."
 	others := 2 * m.base // Go lets a heap double before it collects garbage
-	if *allocated > heapLimit && now.heap > others+heapLimit {
+	isLarge := *allocated > heapLimit && now.heap > others+heapLimit
+	if isLarge && *allocated-before <= heapLimit { // unless one call has filled it, the collector may just be late
+		runtime.GC()
+		isLarge = 2*m.readMemory().heap > others+heapLimit
+	}
+	if isLarge {
 		message := fmt.Sprintf("%s needed more than %d MB of memory. "+reason, name, heapLimit>>20, quota.Memory>>20)
 		m.excess.Store(&Failure{Message: message, Hint: quota.MemoryHint})
 	} else if now.stacks > stackLimit {

@@ -1,6 +1,7 @@
 package exercise
 
 import (
+	runtimedebug "runtime/debug"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -58,6 +59,29 @@ func TestANotebookFailsWhatIsTooCostlyForTheGrader(t *testing.T) {
 			}
 			kept = nil
 		})
+	}
+}
+
+func TestGarbageOfManyCallsDoesNotCountAsMemory(t *testing.T) {
+	t.Setenv("GONB_PIPE", "a pipe")
+	defer runtimedebug.SetGCPercent(100)
+	for _, keeps := range []bool{false, true} {
+		var m meter
+		var allocated uint64
+		var list [][]byte
+		m.start(new(atomic.Int64))
+		m.beginRun(false)
+		for range 200 {
+			runtimedebug.SetGCPercent(-1) // the collector is as late as it can be
+			kept = make([]byte, 1<<20)
+			if keeps {
+				list = append(list, kept)
+			}
+			m.checkMemory("Node.Timer", &allocated)
+		}
+		if excess := m.excess.Load(); (excess != nil) != keeps {
+			t.Errorf("a node that keeps %d MB has the failure %v", len(list), excess)
+		}
 	}
 }
 

@@ -252,6 +252,9 @@ func (j Job) fail(child *child, err error, left []string, verdicts map[string]Ve
 	if errors.Is(err, errEventTime) {
 		message = sentence(numbered, s.node, s.role, s.happening, fmt.Sprintf("did not return within %v", j.EventTime)) + ": is there an endless loop?"
 		hint = "A node never waits: it returns, and continues when the next message arrives or a timer expires."
+		if s.happening.kind == guest.EventCall {
+			hint = quota.TimeHint
+		}
 	}
 	j.put(c, s, message, hint, verdicts)
 	return nil

@@ -28,8 +28,11 @@ const (
 	Memory    = 64 << 20 // bytes of one process
 )
 
-// MemoryHint is the advice for a process that has exceeded its memory.
-const MemoryHint = "Something grows without end: a list, a table, or a string that is never shortened."
+// The advice for code that has exceeded these limits.
+const (
+	TimeHint   = "Look for work that can be avoided, such as a long loop, or a list that is copied or sorted again and again."
+	MemoryHint = "Look for a huge array, or for a list, a table or a string that is never shortened."
+)
 
 // Event counts the actions of one node in one event.
 type Event struct{ actions, bytes int }
