@@ -14,9 +14,9 @@ import (
 // resets it, two copies of a run that are made side by side disturb each other through it. A variable
 // that only collects statistics, or caches a pure function, does neither.
 
-// setOnce is the limit of these checks. If the first event that uses a variable also gives it its final
-// value, the program does exactly what it would do with a constant, and no later run can show otherwise.
-const setOnce = "a package variable that the nodes set once and never reset may have gone unnoticed"
+// sharingLimit states the limit of these checks. If the first event that uses a variable also gives it its
+// final value, the program does exactly what it would do with a constant, and no later run can show otherwise.
+const sharingLimit = "this result assumes that the nodes share no package variable, which the search cannot always detect"
 
 // firstRun is a run without faults that was made before any other.
 type firstRun struct {
@@ -56,9 +56,28 @@ func (r *firstRun) makeStages() {
 	}
 }
 
-// repeat makes the run again, and returns an error if it takes another course. At each stage, a run
-// with another seed comes between, which may overwrite a variable that each run sets once.
+// repeat returns an error if the run takes another course when it is made again. At each of its stages,
+// another run comes between, which may reset or overwrite a variable that each run sets once.
 func (r *firstRun) repeat() error {
+	other := r.config
+	create := func(uint64) { _, _ = sim.New(other, r.nodes) } // the search will report an error
+	overtake := func(events uint64) {
+		other.Seed++
+		if w, err := sim.New(other, r.nodes); err == nil {
+			runUpTo(w, 2*events, r.end)
+		}
+	}
+	err := r.repeatWith(create)
+	// A short run has few stages, so it is repeated more often.
+	const events, most = 1024, 4
+	for range min(max(events>>len(r.stages), 1), most) {
+		err = cmp.Or(err, r.repeatWith(overtake))
+	}
+	return err
+}
+
+// repeatWith makes the run once more, and calls disturb at each stage with the number of its events.
+func (r *firstRun) repeatWith(disturb func(events uint64)) error {
 	w, err := sim.New(r.config, r.nodes)
 	if err != nil {
 		return nil // the search will report it
@@ -69,11 +88,7 @@ func (r *firstRun) repeat() error {
 		if difference := p.difference(); difference != "" {
 			return notApart("the first run and a repetition of it", difference)
 		}
-		c := r.config
-		c.Seed += uint64(1 + i)
-		if other, err := sim.New(c, r.nodes); err == nil {
-			runUpTo(other, 2<<i, r.end)
-		}
+		disturb(1 << i)
 	}
 	return nil
 }

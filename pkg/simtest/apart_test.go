@@ -1,6 +1,7 @@
 package simtest_test
 
 import (
+	"cmp"
 	"errors"
 	"strings"
 	"testing"
@@ -73,7 +74,7 @@ func TestAVariableOutsideTheNodesDoesNotPass(t *testing.T) {
 			spec := simtest.Spec{Nodes: 2, Runs: 20, Invariant: func(simtest.State) error { return nil }}
 			spec.New = func(sim.ID) sim.Node { return new(c.node) }
 			if c.runs == "" {
-				says(t, expect(t, spec, ""), "a package variable that the nodes set once and never reset may have gone unnoticed")
+				says(t, expect(t, spec, ""), "this result assumes that the nodes share no package variable, which the search cannot always detect")
 			} else {
 				expectError(t, spec, "share a variable: "+c.runs+" differ in the field balance")
 			}
@@ -144,6 +145,34 @@ func TestAVariableThatEachRunSetsOnceDoesNotPass(t *testing.T) {
 	spec := simtest.Spec{Nodes: 3, New: func(sim.ID) sim.Node { return &drawer{} }}
 	spec.Invariant = func(simtest.State) error { return nil }
 	expectError(t, spec, "share a variable: the first run and a repetition of it differ in the field decision")
+}
+
+// adopter proposes its ID, and all adopters decide on the first proposal that any of them receives.
+type adopter struct{ decision Beat }
+
+var adopted Beat
+
+func (*adopter) Start(env sim.Env) {
+	env.Send(env.ID(), Beat(1+env.ID()))
+	sim.Broadcast(env, Beat(1+env.ID()))
+}
+
+func (a *adopter) Receive(_ sim.Env, _ sim.ID, message any) {
+	adopted = cmp.Or(adopted, message.(Beat))
+	a.decision = adopted
+}
+
+func (*adopter) Timer(sim.Env, string) {}
+
+func TestAVariableThatSpecNewResetsDoesNotPass(t *testing.T) {
+	for nodes := 3; nodes <= 7; nodes++ {
+		spec := simtest.Spec{Nodes: nodes, Runs: 20, Invariant: func(simtest.State) error { return nil }}
+		spec.New = func(sim.ID) sim.Node {
+			adopted = 0
+			return &adopter{}
+		}
+		expectError(t, spec, "share a variable")
+	}
 }
 
 // suspecter suspects its peer after a silence, which it measures with its clock.

@@ -69,7 +69,7 @@ func (s *Spec) search(ctx context.Context) (Result, error) {
 		return Result{}, err
 	}
 	if result.Err == nil && s.Exhaustive == nil && !s.isInNotebook {
-		result.limits = append(result.limits, setOnce)
+		result.limits = append(result.limits, sharingLimit)
 	}
 	return result, first.repeat() // a node may have changed a variable only under faults
 }

@@ -154,12 +154,18 @@ func TestSettingsWithoutEffectAreRefused(t *testing.T) {
 }
 
 func TestNodesThatAreNotDeterministicAreReported(t *testing.T) {
-	calls := 0
-	expect(t, once(func(sim.Env) {
-		if calls++; calls == 160 { // in a run that is not audited
+	looks, hasPanicked := 0, false
+	spec := once(func(sim.Env) {
+		if looks > 60 && !hasPanicked { // in a run that is not audited
+			hasPanicked = true
 			panic("only once")
 		}
-	}), "not deterministic")
+	})
+	spec.Invariant = func(simtest.State) error {
+		looks++
+		return nil
+	}
+	expect(t, spec, "not deterministic")
 }
 
 // An invariant must never see a node that has not started, in any kind of search.
