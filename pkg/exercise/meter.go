@@ -80,7 +80,7 @@ func (m *meter) checkTime(name string, took time.Duration) {
 		message := fmt.Sprintf("One call of %s took more than %v. "+reason, name, eventLimit, quota.EventTime, slowdown())
 		m.excess.Store(&Failure{Message: message, Hint: quota.TimeHint})
 	} else if time.Duration(spent) > totalLimit {
-		message := fmt.Sprintf("Your code has taken more than %v in all. "+reason, totalLimit, quota.TotalTime, slowdown())
+		message := fmt.Sprintf("Your code has taken more than %v since checking began. "+reason, totalLimit, quota.TotalTime, slowdown())
 		m.excess.Store(&Failure{Message: message, Hint: quota.TimeHint})
 	}
 }

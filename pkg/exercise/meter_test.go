@@ -92,7 +92,7 @@ func TestTheChecksOfANotebookShareTheTotalTime(t *testing.T) {
 	slow := greeter(func() { compute(40 * time.Millisecond) }) // for each of two nodes
 	first, _ := newAttempt(&spent).judge(greet.Checks[1], slow, Options{}, time.Minute)
 	second, _ := newAttempt(&spent).judge(greet.Checks[1], slow, Options{}, time.Minute)
-	if !first.Passed || !strings.HasPrefix(second.Happened, "Your code has taken more than 5s in all.") {
+	if !first.Passed || !strings.HasPrefix(second.Happened, "Your code has taken more than 5s since checking began.") {
 		t.Errorf("the first check gave %+v, and the second %+v", first, second)
 	}
 }

@@ -218,7 +218,8 @@ func (j Job) session(ctx context.Context, dir string, o order, total time.Durati
 		return used, nil
 	case errors.Is(err, errTotalTime):
 		j.failAll(left, fmt.Sprintf("Judging the submission took longer than %v and was stopped.", j.TotalTime),
-			"Does the number of messages or timers grow without end?", verdicts)
+			"All checks share this time, so the cause may lie in an earlier one. "+
+				"Is your code slow, or does the number of messages or timers grow without end?", verdicts)
 		return used, nil
 	case ctx.Err() != nil:
 		return used, ctx.Err()
