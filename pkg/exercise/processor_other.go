@@ -4,7 +4,13 @@ package exercise
 
 import "time"
 
-var started = time.Now()
+// started is set on first use, because the sandbox's guests also initialise this package, and lack the clock's code.
+var started time.Time
 
-// processorTime returns the time since this program started, because a web page has no better clock.
-func processorTime() time.Duration { return time.Since(started) }
+// processorTime returns the time since its first call, because a web page has no better clock.
+func processorTime() time.Duration {
+	if started.IsZero() {
+		started = time.Now()
+	}
+	return time.Since(started)
+}

@@ -16,8 +16,8 @@ func TestWaitingIsNoLoop(t *testing.T) {
 	}{
 		{25 * time.Second, 100 * time.Millisecond, true, false},
 		{5 * time.Minute, time.Second, true, false},
-		{3 * time.Second, 2100 * time.Millisecond, true, true},
-		{3 * time.Second, 0, false, true}, // a system that does not tell
+		{2 * eventTime, eventTime + time.Millisecond, true, true},
+		{2 * eventTime, 0, false, true}, // a system that does not tell
 	} {
 		now := moment{wall: start.wall.Add(c.wall), cpu: c.cpu, known: c.known}
 		if now.over(start, eventTime) != c.over {

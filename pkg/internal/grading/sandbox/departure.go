@@ -10,7 +10,6 @@ import (
 	"github.com/tetratelabs/wazero/sys"
 
 	"github.com/faultline-go/faultline/pkg/internal/library/quota"
-
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 	"github.com/faultline-go/faultline/pkg/lab/linked/guest"
 	"github.com/faultline-go/faultline/pkg/lab/program"
