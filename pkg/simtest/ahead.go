@@ -94,7 +94,7 @@ func (h *helpers) stop() {
 
 // runAhead makes the runs of a share, as a copy.
 func (s *Spec) runAhead(share share, send func(report string)) {
-	s.adapt()
+	s.adapt(context.Background())
 	rules, isSameSpec := s.rules(), false
 	rules.Ahead = func(yield func(int) bool) {
 		goesOn := yield(0)

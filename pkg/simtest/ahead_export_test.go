@@ -31,7 +31,7 @@ func SearchWithCopies(ctx context.Context, s, ofCopies Spec, copies int) (outcom
 		return newNode(id)
 	}
 	s.pool = instantPool{ofCopies, copies}
-	s.adapt()
+	s.adapt(ctx)
 	tried := s.newCoverage()
 	found, err := s.findFailure(ctx, tried, s.Runs)
 	tried.addSearch(found)

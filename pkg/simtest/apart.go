@@ -67,13 +67,17 @@ func (r *firstRun) repeat() error {
 			runUpTo(w, 2*events, r.end)
 		}
 	}
-	err := r.repeatWith(create)
+	if err := r.repeatWith(create); err != nil {
+		return err
+	}
 	// A short run has few stages, so it is repeated more often.
 	const events, most = 1024, 4
 	for range min(max(events>>len(r.stages), 1), most) {
-		err = cmp.Or(err, r.repeatWith(overtake))
+		if err := r.repeatWith(overtake); err != nil {
+			return err
+		}
 	}
-	return err
+	return nil
 }
 
 // repeatWith makes the run once more, and calls disturb at each stage with the number of its events.

@@ -38,7 +38,7 @@ func Check(t *testing.T, spec Spec) {
 			if _, err := spec.checkApart(); err != nil { // a replay could hide it from the search
 				t.Fatalf("simtest: %v", err)
 			}
-			spec.adapt()
+			spec.adapt(t.Context())
 		}
 		for _, file := range files {
 			t.Run(strings.TrimSuffix(filepath.Base(file), ".json"), func(t *testing.T) {

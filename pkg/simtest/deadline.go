@@ -30,10 +30,9 @@ type deadlineProbe struct {
 
 // findDeadline returns an upper bound of the longest deadline that the nodes read from their clocks,
 // which is less than twice that deadline. It returns 0 if it finds none above least.
-func (s *Spec) findDeadline(least time.Duration) time.Duration {
-	calm, c := s.calm()
+func (s *Spec) findDeadline(ctx context.Context, calm deadlineProbe, least time.Duration) time.Duration {
 	length := least
-	for _, p := range append([]deadlineProbe{{calm, c, s.duration()}}, s.probesWithFaults()...) {
+	for _, p := range append([]deadlineProbe{calm}, s.probesWithFaults(ctx)...) {
 		length = p.raise(length)
 	}
 	if length == least {
@@ -44,7 +43,7 @@ func (s *Spec) findDeadline(least time.Duration) time.Duration {
 
 // probesWithFaults returns probes for a few runs with faults. A node may look at a
 // deadline only after a restart, or while a peer is silent.
-func (s *Spec) probesWithFaults() (probes []deadlineProbe) {
+func (s *Spec) probesWithFaults(ctx context.Context) (probes []deadlineProbe) {
 	plain := *s
 	plain.Invariant, plain.Eventually, plain.Sometimes = nil, nil, nil
 	plain.Faults.ClockJumps = 0 // they would add to the probe's own jumps
@@ -59,7 +58,7 @@ func (s *Spec) probesWithFaults() (probes []deadlineProbe) {
 		return nil
 	}
 	runs := min(cmp.Or(s.Runs, defaultRuns), ordinaryRuns)
-	_, _ = plain.searchUnder(context.Background(), rules, plain.newCoverage(), runs) // the search will report any error
+	_, _ = plain.searchUnder(ctx, rules, plain.newCoverage(), runs) // the search will report any error
 	return probes
 }
 
