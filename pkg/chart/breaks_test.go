@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/testkit/bench"
+	"github.com/faultline-go/faultline/pkg/internal/system/cputime"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -16,11 +16,11 @@ func TestFoldedClock(t *testing.T) {
 		trace.Events = append(trace.Events, sim.Event{At: at, Kind: sim.EventOutput, Text: "x", Local: at + 1})
 	}
 	baseline := baselineTime(t)
-	begin := bench.ProcessorTime()
+	begin := cputime.Self()
 	if err := SpaceTime(trace, View{Clocks: true}).Err(); err != nil {
 		t.Fatal(err)
 	}
-	if took := bench.ProcessorTime() - begin; took > 5*baseline {
+	if took := cputime.Self() - begin; took > 5*baseline {
 		t.Errorf("the diagram takes %v, against a baseline of %v", took, baseline)
 	}
 }

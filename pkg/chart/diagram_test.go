@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/testkit/bench"
+	"github.com/faultline-go/faultline/pkg/internal/system/cputime"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/draw"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -248,11 +248,11 @@ func titlesOf(t *testing.T, svg string) (titles []string) {
 func baselineTime(t *testing.T) time.Duration {
 	t.Helper()
 	events := crowd(20, 100_000).Events
-	start := bench.ProcessorTime()
+	start := cputime.Self()
 	if _, err := json.Marshal(events); err != nil {
 		t.Fatal(err)
 	}
-	return bench.ProcessorTime() - start
+	return cputime.Self() - start
 }
 
 // TestLongTraces: a hundred thousand events, and a network that comes and
@@ -262,10 +262,10 @@ func TestLongTraces(t *testing.T) {
 	flapping := everything()
 	flapping.Faults = sim.Flap(0, 90*ms, 50*time.Microsecond, 40*time.Microsecond, sim.Group{0}, sim.Group{1})
 	for name, trace := range map[string]*sim.Trace{"crowd": crowd(20, 100_000), "flapping": flapping} {
-		began := bench.ProcessorTime()
+		began := cputime.Self()
 		p := SpaceTime(trace, View{})
 		svg := mustSVG(t, p)
-		if took := bench.ProcessorTime() - began; took > 5*baseline {
+		if took := cputime.Self() - began; took > 5*baseline {
 			t.Errorf("%s takes %v, against a baseline of %v", name, took, baseline)
 		}
 		if len(svg) > 60_000 || len(p.Text()) > 3000 {

@@ -17,6 +17,7 @@ import (
 	"github.com/anishathalye/porcupine"
 
 	"github.com/faultline-go/faultline/pkg/check"
+	"github.com/faultline-go/faultline/pkg/internal/system/cputime"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/bench"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -123,9 +124,9 @@ func medianTime(rounds int, run func()) time.Duration {
 	times := make([]time.Duration, rounds)
 	for i := range times {
 		runtime.GC()
-		start := bench.ProcessorTime()
+		start := cputime.Self()
 		run()
-		times[i] = bench.ProcessorTime() - start
+		times[i] = cputime.Self() - start
 	}
 	slices.Sort(times)
 	return times[rounds/2]

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/library/quota"
+	"github.com/faultline-go/faultline/pkg/internal/system/cputime"
 )
 
 // A notebook cannot measure the time and memory that a submission will need in the grader's sandbox.
@@ -50,23 +51,28 @@ func (m *meter) start(spent *atomic.Int64) {
 
 // beginRun prepares the meter for a run.
 func (m *meter) beginRun(isRecorded bool) {
-	m.isPaused = isRecorded
-	m.allocated = m.readMemory().allocated
+	if m.spent != nil {
+		m.isPaused = isRecorded
+		m.allocated = m.readMemory().allocated
+	}
 }
 
 // measure makes a call for a process, and adds to the bytes that the process has allocated.
 // It panics with a Failure once any call has exceeded a limit.
 func (m *meter) measure(name string, allocated *uint64, call func()) {
-	if m.spent == nil || m.isPaused && m.excess.Load() == nil {
+	m.stopIfExceeded()
+	if m.spent == nil || m.isPaused {
 		call()
 		return
 	}
-	if m.excess.Load() == nil {
-		began := processorTime()
-		call()
-		m.checkTime(name, processorTime()-began)
-		m.checkMemory(name, allocated)
-	}
+	began := cputime.Self()
+	call()
+	m.checkTime(name, cputime.Self()-began)
+	m.checkMemory(name, allocated)
+	m.stopIfExceeded()
+}
+
+func (m *meter) stopIfExceeded() {
 	if excess := m.excess.Load(); excess != nil {
 		panic(*excess)
 	}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/library/quota"
+	"github.com/faultline-go/faultline/pkg/internal/system/cputime"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -15,7 +16,7 @@ var kept []byte
 
 // compute keeps the processor busy for a time.
 func compute(d time.Duration) {
-	for began := processorTime(); processorTime()-began < d; {
+	for began := cputime.Self(); cputime.Self()-began < d; {
 	}
 }
 

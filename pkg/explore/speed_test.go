@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/explore"
+	"github.com/faultline-go/faultline/pkg/internal/system/cputime"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/bench"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -34,12 +35,12 @@ const speedRounds = 5
 func statesTime(t *testing.T) float64 {
 	best := time.Hour
 	for range speedRounds {
-		start := bench.ProcessorTime()
+		start := cputime.Self()
 		v, err := explore.States(t.Context(), sim.Config{Nodes: 5}, duel(false), explore.Space{Holds: agreement})
 		if err != nil || v.States != 157_931 {
 			t.Fatal(v, err)
 		}
-		best = min(best, bench.ProcessorTime()-start)
+		best = min(best, cputime.Self()-start)
 	}
 	t.Logf("explore.States: %v, %.2g states/s", best, 157_931/best.Seconds())
 	return best.Seconds()
@@ -68,13 +69,13 @@ func BenchmarkReductions(b *testing.B) {
 			b.Run(m.name+"/"+name, func(b *testing.B) {
 				var v explore.Verdict
 				var err error
-				start := bench.ProcessorTime()
+				start := cputime.Self()
 				for b.Loop() {
 					if v, err = m.search(b.Context(), way); err != nil {
 						b.Fatal(err)
 					}
 				}
-				b.ReportMetric((bench.ProcessorTime()-start).Seconds()/float64(b.N), "processor-s/op")
+				b.ReportMetric((cputime.Self()-start).Seconds()/float64(b.N), "processor-s/op")
 				b.Log(v)
 			})
 		}

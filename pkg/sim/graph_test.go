@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/testkit/bench"
+	"github.com/faultline-go/faultline/pkg/internal/system/cputime"
 )
 
 func drawn(t testing.TB, g Graph, n int, seed uint64) *graph {
@@ -160,16 +160,16 @@ func TestDenseSmallWorldsRewireAtTheirRate(t *testing.T) {
 
 // However dense a random graph is, drawing it costs a small multiple of the densest ring lattice.
 func TestDenseGraphsAreDrawnAtOnce(t *testing.T) {
-	start := bench.ProcessorTime()
+	start := cputime.Self()
 	newGraph(lattice(1001, 499))
-	plain := bench.ProcessorTime() - start
+	plain := cputime.Self() - start
 	for _, g := range []Graph{
 		{Kind: SmallWorld, Size: 998, Chance: 1}, {Kind: SmallWorld, Size: 500, Chance: 0.5}, {Kind: SmallWorld, Size: 64, Chance: 1},
 		{Kind: RandomRegular, Size: 998}, {Kind: RandomRegular, Size: 500}, {Kind: RandomRegular, Size: 498},
 	} {
-		start := bench.ProcessorTime()
+		start := cputime.Self()
 		got := drawn(t, g, 1001, 1)
-		if took := bench.ProcessorTime() - start; took > 40*plain || len(got.to) != 1001*g.Size {
+		if took := cputime.Self() - start; took > 40*plain || len(got.to) != 1001*g.Size {
 			t.Errorf("%v: %d directions, in %v; the lattice took %v", g, len(got.to), took, plain)
 		}
 	}

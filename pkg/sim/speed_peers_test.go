@@ -11,7 +11,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/testkit/bench"
+	"github.com/faultline-go/faultline/pkg/internal/system/cputime"
 )
 
 // What others take for the same work: as many events, the same latency law,
@@ -49,9 +49,9 @@ func synctestPeer(t *testing.T, k work, n, events int) float64 {
 			}
 		}
 		<-b.reached[0]
-		start := bench.ProcessorTime()
+		start := cputime.Self()
 		<-b.reached[1]
-		took = bench.ProcessorTime() - start
+		took = cputime.Self() - start
 		close(b.end)
 	})
 	return float64(took) / float64(events)

@@ -13,6 +13,7 @@ import (
 	"testing"
 	"text/tabwriter"
 
+	"github.com/faultline-go/faultline/pkg/internal/system/cputime"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/bench"
 )
 
@@ -58,9 +59,9 @@ func again(t *testing.T, c, d *contender) func() float64 {
 
 // timed calls f and divides the time that it takes by n.
 func timed(n int, f func()) float64 {
-	start := bench.ProcessorTime()
+	start := cputime.Self()
 	f()
-	return float64(bench.ProcessorTime()-start) / float64(n)
+	return float64(cputime.Self()-start) / float64(n)
 }
 
 func bareContender(n, events int) *contender {

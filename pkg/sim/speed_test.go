@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/testkit/bench"
+	"github.com/faultline-go/faultline/pkg/internal/system/cputime"
 )
 
 // The yardstick and the work of the benchmarks. One op is one event, and N is
@@ -72,9 +72,9 @@ func (k work) benchmark(b *testing.B, record Recording) {
 // perEvent also reports the processor time of an event, which means more than
 // the time of day where other programs run.
 func perEvent(b *testing.B, f func()) {
-	start := bench.ProcessorTime()
+	start := cputime.Self()
 	f()
-	b.ReportMetric(float64(bench.ProcessorTime()-start)/float64(b.N), "cpu-ns/op")
+	b.ReportMetric(float64(cputime.Self()-start)/float64(b.N), "cpu-ns/op")
 }
 
 // BenchmarkBare is the yardstick: a loop over the engine's own queue that only

@@ -13,7 +13,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/consensus/tendermint"
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
 	"github.com/faultline-go/faultline/pkg/explore"
-	"github.com/faultline-go/faultline/pkg/internal/testkit/bench"
+	"github.com/faultline-go/faultline/pkg/internal/system/cputime"
 	"github.com/faultline-go/faultline/pkg/sim"
 	"github.com/faultline-go/faultline/pkg/zoo"
 )
@@ -59,7 +59,7 @@ func (e *effort) search(b *testing.B, m zoo.Mutant, aim bool) {
 	var schedule sim.Config
 	first := *firstSeed + 101*uint64(e.searches)
 	e.searches++
-	began := bench.ProcessorTime()
+	began := cputime.Self()
 	if aim {
 		found, err := m.Search(b.Context(), explore.Options{First: first, Runs: runs, Aim: true})
 		if err != nil {
@@ -73,7 +73,7 @@ func (e *effort) search(b *testing.B, m zoo.Mutant, aim bool) {
 		r, err := trial.Run(m.Service, first+uint64(i))
 		e.runs, failure = e.runs+1, cmp.Or(err, r.Err())
 	}
-	e.seconds += (bench.ProcessorTime() - began).Seconds()
+	e.seconds += (cputime.Self() - began).Seconds()
 	if aim && failure != nil && e.found < 3 {
 		replays(b, m, schedule, failure)
 	}
@@ -148,9 +148,9 @@ func BenchmarkStories(b *testing.B) {
 		if err != nil {
 			b.Fatal(err)
 		}
-		began := bench.ProcessorTime()
+		began := cputime.Self()
 		w := story(b, m).World
-		took := (bench.ProcessorTime() - began).Seconds()
+		took := (cputime.Self() - began).Seconds()
 		was, is, long := whole.World.Stats().Events, w.Stats().Events, len(w.Trace().Events)
 		fmt.Printf("| %s | %d | %d | %d | %d | %d | %.1f |\n", m.FullName(), was, is, long, len(w.Trace().Faults), w.Stats().Lost, took)
 		before, after, lines, seconds = append(before, float64(was)), append(after, float64(is)), append(lines, float64(long)), append(seconds, took)

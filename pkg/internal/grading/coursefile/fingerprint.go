@@ -25,7 +25,7 @@ var packages = strings.Fields(`
 	sim check director broadcast clock consensus consensus/benor consensus/casper consensus/flood consensus/generals
 	consensus/nakamoto consensus/pbft consensus/raft exercise exercise/play exercise/task internal/network/signing
 	internal/library/quota internal/library/steps lab/program lab/linked/guest internal/text/saved internal/text/dates
-	internal/course/definition internal/course/quiz internal/course/secret`)
+	internal/course/definition internal/course/quiz internal/course/secret internal/system/cputime`)
 
 // grader is covered as a whole, so that a new or renamed package in it cannot be forgotten.
 const grader = "pkg/internal/grading/"

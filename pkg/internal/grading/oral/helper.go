@@ -20,6 +20,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
+	"github.com/faultline-go/faultline/pkg/internal/system/cputime"
 	"github.com/faultline-go/faultline/pkg/internal/system/watchdog"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -74,19 +75,13 @@ func Helper(in io.Reader, out io.Writer, exercises []*exercise.Exercise) error {
 	return cmp.Or(err, unwritten)
 }
 
-func used(who int) time.Duration {
-	var usage syscall.Rusage
-	_ = syscall.Getrusage(who, &usage) // it fails only for an unknown who
-	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
-}
-
 // spent returns the processor time of this process and its children so far.
-func spent() time.Duration { return used(syscall.RUSAGE_SELF) + used(syscall.RUSAGE_CHILDREN) }
+func spent() time.Duration { return cputime.Self() + cputime.Children() }
 
 // limitSelf has the system end this process when it has used what its children have left of totalTime.
 // The limits also hold if the examiner, which watches the process, has died.
 func limitSelf() error {
-	left := max(totalTime-used(syscall.RUSAGE_CHILDREN), time.Second)
+	left := max(totalTime-cputime.Children(), time.Second)
 	return watchdog.Limits{Memory: mostMemory, Time: left}.LimitSelf()
 }
 
@@ -95,7 +90,7 @@ func limitSelf() error {
 func watchReading() (stop func()) {
 	done := make(chan struct{})
 	go func() {
-		for used(syscall.RUSAGE_SELF) < readingTime {
+		for cputime.Self() < readingTime {
 			select {
 			case <-done:
 				return

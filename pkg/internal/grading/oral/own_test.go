@@ -8,7 +8,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"syscall"
 	"testing"
 	"time"
 
@@ -18,6 +17,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/grading/sandbox"
 	"github.com/faultline-go/faultline/pkg/internal/grading/verdict"
 	"github.com/faultline-go/faultline/pkg/internal/source/layout"
+	"github.com/faultline-go/faultline/pkg/internal/system/cputime"
 	"github.com/faultline-go/faultline/pkg/internal/system/watchdog"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -26,7 +26,7 @@ import (
 func TestMain(m *testing.M) {
 	switch {
 	case os.Getenv("HOME") == stuckHome:
-		for start := used(syscall.RUSAGE_SELF); used(syscall.RUSAGE_SELF) < start+50*time.Millisecond; {
+		for start := cputime.Self(); cputime.Self() < start+50*time.Millisecond; {
 		}
 		time.Sleep(longestWait)
 	case len(os.Args) > 1 && os.Args[1] == sandbox.HelperVerb:
