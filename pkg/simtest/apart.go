@@ -159,13 +159,13 @@ func (p pair) difference() string {
 		a, b := contentOf(p.a.Node(id)), contentOf(p.b.Node(id))
 		if !a.IsValid() || !b.IsValid() || a.Type() != b.Type() || a.Kind() != reflect.Struct {
 			if !c.same(a, b) {
-				return fmt.Sprintf("the state of node %d", id)
+				return "the state of " + p.name(id)
 			}
 			continue
 		}
 		for i := range a.NumField() {
 			if !c.same(a.Field(i), b.Field(i)) {
-				return fmt.Sprintf("the field %s of node %d", a.Type().Field(i).Name, id)
+				return fmt.Sprintf("the field %q of %s", a.Type().Field(i).Name, p.name(id))
 			}
 		}
 	}
@@ -176,6 +176,14 @@ func (p pair) difference() string {
 		return "the nodes' messages, timers or writes"
 	}
 	return ""
+}
+
+// name returns the name that the Spec gives a node, or else its number.
+func (p pair) name(id sim.ID) string {
+	if names := p.a.Schedule().Names; int(id) < len(names) {
+		return names[id]
+	}
+	return fmt.Sprint("node ", int(id))
 }
 
 // contentOf returns the value that holds the state of a node.

@@ -76,7 +76,7 @@ func TestAVariableOutsideTheNodesDoesNotPass(t *testing.T) {
 			if c.runs == "" {
 				says(t, expect(t, spec, ""), "this result assumes that the nodes share no package variable, which the search cannot always detect")
 			} else {
-				expectError(t, spec, "share a variable: "+c.runs+" differ in the field balance")
+				expectError(t, spec, "share a variable: "+c.runs+` differ in the field "balance" of node`)
 			}
 		})
 	}
@@ -121,7 +121,7 @@ func TestAVariableThatIsSetOnceDoesNotPass(t *testing.T) {
 			spec := simtest.Spec{Nodes: 2, Faults: simtest.Faults{Crashes: 1}, Exhaustive: c.exhaustive}
 			spec.Invariant = func(simtest.State) error { return nil }
 			spec.New = func(sim.ID) sim.Node { return &poller{onRestart: c.onRestart} }
-			expectError(t, spec, "share a variable: the first run and a repetition of it differ in the field isSet")
+			expectError(t, spec, `share a variable: the first run and a repetition of it differ in the field "isSet" of node`)
 		})
 	}
 }
@@ -143,8 +143,9 @@ func (*drawer) Timer(sim.Env, string)          {}
 
 func TestAVariableThatEachRunSetsOnceDoesNotPass(t *testing.T) {
 	spec := simtest.Spec{Nodes: 3, New: func(sim.ID) sim.Node { return &drawer{} }}
+	spec.Names = []string{"ann", "ben", "cat"}
 	spec.Invariant = func(simtest.State) error { return nil }
-	expectError(t, spec, "share a variable: the first run and a repetition of it differ in the field decision")
+	expectError(t, spec, `share a variable: the first run and a repetition of it differ in the field "decision" of cat`)
 }
 
 // adopter proposes its ID, and all adopters decide on the first proposal that any of them receives.

@@ -37,6 +37,7 @@ func (a *auditor) audit(s *Spec, c sim.Config, end time.Duration) error {
 	checked := w.Run(end)
 	if checked.Why != sim.Failed {
 		c.Check = false
+		c.Names = s.Names
 		return disturbance(c, nodes, end, w.Steps()/2)
 	}
 	complaint := withoutSeed(checked.Err)
