@@ -110,7 +110,7 @@ func (m *meter) checkMemory(name string, allocated *uint64) {
 		message := fmt.Sprintf("%s needed more than %d MB of memory. "+reason, name, heapLimit>>20, quota.Memory>>20)
 		m.excess.Store(&Failure{Message: message, Hint: quota.MemoryHint})
 	} else if now.stacks > stackLimit {
-		message := fmt.Sprintf("%s called functions too deeply. "+reason, name, quota.Memory>>20)
+		message := fmt.Sprintf("%s called functions too deeply: their stack took more than %d MB. "+reason, name, stackLimit>>20, quota.Memory>>20)
 		m.excess.Store(&Failure{Message: message, Hint: "Replace the recursion with a loop."})
 	}
 }

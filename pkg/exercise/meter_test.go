@@ -51,7 +51,7 @@ func TestANotebookFailsWhatIsTooCostlyForTheGrader(t *testing.T) {
 		{"a busy machine", func() { time.Sleep(quota.EventTime / 9) }, ""},
 		{"a slow call", func() { compute(quota.EventTime / 9) }, "One call of Node.Start took more than 400ms."},
 		{"a large table", func() { kept = make([]byte, 2*quota.Memory) }, "Node.Start needed more than 48 MB of memory."},
-		{"a deep recursion", func() { kept = []byte{byte(depth(2_000_000))} }, "Node.Start called functions too deeply."},
+		{"a deep recursion", func() { kept = []byte{byte(depth(2_000_000))} }, "Node.Start called functions too deeply: their stack took more than 16 MB."},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r := greet.Try(greeter(c.work), Options{Only: []string{"again"}}).Results[0]

@@ -142,7 +142,7 @@ func reason(head string) string {
 		case strings.HasPrefix(line, "fatal error: all goroutines are asleep"):
 			return "The cell waits for ever: all goroutines are asleep (deadlock)."
 		case strings.HasPrefix(line, "runtime: goroutine stack exceeds"), strings.HasPrefix(line, "fatal error: stack overflow"):
-			return "A function calls itself endlessly (stack overflow)."
+			return "A function calls itself too deeply, or without end (stack overflow)."
 		case strings.HasPrefix(line, "panic: "), strings.HasPrefix(line, "fatal error: "), strings.HasPrefix(line, "SIGSEGV: "):
 			line = strings.TrimSuffix(line, " [recovered]")
 			if what := strings.TrimPrefix(line, "panic: "); address.MatchString(what) {

@@ -19,7 +19,7 @@ var crashing = []struct{ body, message, printed, frames string }{
 	{`var p *int; *p = 1`, "panic: runtime error: invalid memory address or nil pointer dereference", "", ""},
 	{`println("hello"); var p *int; *p = 1`, "panic: runtime error: invalid memory address or nil pointer dereference", "hello\n", "[cell [3], line 2]"},
 	{`clerk{}.add(3)`, "panic: runtime error: index out of range [3] with length 0", "", "[clerk.add, cell [7], line 5 cell [3], line 2]"},
-	{`deep(1)`, "A function calls itself endlessly (stack overflow).", "", ""},
+	{`deep(1)`, "A function calls itself too deeply, or without end (stack overflow).", "", ""},
 	{`select {}`, "The cell waits for ever: all goroutines are asleep (deadlock).", "", "[cell [3], line 2]"},
 	{`panic(struct{ a *int }{})`, "panic with a value that cannot be printed", "", "[cell [3], line 2]"},
 	{`println("panic: no, only a joke")`, "", "panic: no, only a joke\n", ""},
