@@ -19,6 +19,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/chromedp/cdproto/log"
 	"github.com/chromedp/chromedp"
 
 	"github.com/faultline-go/faultline/pkg/cli"
@@ -72,6 +73,10 @@ func visit(t *testing.T) (*Lab, *httptest.Server) {
 	t.Cleanup(server.Close)
 	l := &Lab{Dir: dir, t: t, address: server.URL + coursePath}
 	l.startBrowser()
+	// While its log is enabled, Chromium keeps each element that an entry names, and with it a closed notebook.
+	if _, err := chromedp.Call(l.browser, log.Disable, struct{}{}); err != nil {
+		t.Fatal(err)
+	}
 	peak := make(chan int)
 	go func() { peak <- peakMemory(t.Context(), chromedp.FromContext(l.browser).Browser.Process().Pid) }()
 	t.Cleanup(func() {
