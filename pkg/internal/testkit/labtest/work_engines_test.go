@@ -14,6 +14,7 @@ const (
 func (d *webDriver) keepsTheLatestWork() {
 	const written, field, client = "Written here ✓", "\tsentByAnn int\n", "type Client struct {\n"
 	cellsHave := func(text string) {
+		d.t.Helper()
 		d.await(script(fmt.Sprintf(`[...panel.content.model.cells].some(c => c.sharedModel.getSource().includes(%q))`, text)))
 	}
 	notice := func(text string) {
