@@ -3,6 +3,7 @@ package gradebook_test
 import (
 	"archive/zip"
 	"bytes"
+	"encoding/json"
 	"fmt"
 	"html"
 	"io"
@@ -115,7 +116,11 @@ var mutations = map[string]mutation{
 		return nothing, false
 	},
 	"a file is removed, damaged or renamed": func(t *term, _ story, r *sim.Rand) (func(string, string) bool, bool) {
-		path := oneOf(r, t.filesIn("in")...)
+		// Removing a notebook that is already unreadable is the way to settle its grade.
+		isUnreadable := func(path string) bool {
+			return strings.HasSuffix(path, ".ipynb") && !json.Valid([]byte(t.read(path)))
+		}
+		path := oneOf(r, slices.DeleteFunc(t.filesIn("in"), isUnreadable)...)
 		text := t.read(path)
 		switch t.remove(path); r.IntN(3) {
 		case 0:
