@@ -3,7 +3,6 @@ package gradebook_test
 import (
 	"archive/zip"
 	"bytes"
-	"encoding/json"
 	"fmt"
 	"html"
 	"io"
@@ -64,11 +63,18 @@ func (t *term) outcome(s story) outcome {
 }
 
 // mutation changes the folder in/ of a term that has been graded. It returns which grades may
-// change, and whether they may only become unknown.
-type mutation func(t *term, s story, r *sim.Rand) (mayChange func(who, exercise string) bool, onlyToUnknown bool)
+// change, and whether all others may become unknown.
+type mutation func(t *term, s story, r *sim.Rand) (mayChange func(who, exercise string) bool, mayBeUnknown bool)
 
-func nothing(string, string) bool  { return false }
-func anything(string, string) bool { return true }
+func nothing(string, string) bool { return false }
+
+// dependsOnDamage reports whether a grade is unknown, and the file at path is an unreadable one that counts for it.
+func (s story) dependsOnDamage(path, who, exercise string) bool {
+	return s.grade(who, exercise) == unknown && slices.ContainsFunc(s.handedIn, func(h handIn) bool {
+		isOwn := h.exercise == exercise && slices.Contains(s.partners(who, exercise), h.who)
+		return isOwn && h.score == damaged && h.path(s.platform, "") == path
+	})
+}
 
 var mutations = map[string]mutation{
 	"one assignment changes": func(t *term, s story, r *sim.Rand) (func(string, string) bool, bool) {
@@ -115,12 +121,8 @@ var mutations = map[string]mutation{
 		}
 		return nothing, false
 	},
-	"a file is removed, damaged or renamed": func(t *term, _ story, r *sim.Rand) (func(string, string) bool, bool) {
-		// Removing a notebook that is already unreadable is the way to settle its grade.
-		isUnreadable := func(path string) bool {
-			return strings.HasSuffix(path, ".ipynb") && !json.Valid([]byte(t.read(path)))
-		}
-		path := oneOf(r, slices.DeleteFunc(t.filesIn("in"), isUnreadable)...)
+	"a file is removed, damaged or renamed": func(t *term, s story, r *sim.Rand) (func(string, string) bool, bool) {
+		path := oneOf(r, t.filesIn("in")...)
 		text := t.read(path)
 		switch t.remove(path); r.IntN(3) {
 		case 0:
@@ -128,15 +130,16 @@ var mutations = map[string]mutation{
 		case 1:
 			t.write(strings.Join(strings.Split(path, "/")[:2], "/")+"/renamed", text)
 		}
-		return anything, true
+		// Removing an unreadable notebook is the way to settle its owners' grades.
+		return func(who, e string) bool { return s.dependsOnDamage(path, who, e) }, true
 	},
 	"a whole assignment is removed": func(t *term, _ story, r *sim.Rand) (func(string, string) bool, bool) {
 		t.remove("in/" + oneOf(r, assigned...))
-		return anything, true
+		return nothing, true
 	},
 	"the times are removed": func(t *term, _ story, _ *sim.Rand) (func(string, string) bool, bool) {
 		t.remove("times.csv")
-		return anything, true
+		return nothing, true
 	},
 	"shards run, and the records are made afresh": func(t *term, _ story, r *sim.Rand) (func(string, string) bool, bool) {
 		t.forget()
@@ -187,15 +190,15 @@ func TestInvariantsOfWholeTerms(test *testing.T) {
 				t.stage(s)
 				t.mark(s, idOf)
 				before := t.outcome(s)
-				mayChange, onlyToUnknown := mutate(t, s, r)
+				mayChange, mayBeUnknown := mutate(t, s, r)
 				after := t.outcome(s)
 				for key, was := range before.grades {
-					if now := after.grades[key]; now != was && (!mayChange(key[0], key[1]) || onlyToUnknown && now != "") {
+					if now := after.grades[key]; now != was && !mayChange(key[0], key[1]) && (!mayBeUnknown || now != "") {
 						t.Errorf("%v has changed from %q to %q:\n%s", key, was, now, strings.Join(t.summary.Decisions, "\n"))
 					}
 				}
 				for e, was := range before.uploads {
-					isTouched := slices.ContainsFunc(students, func(who string) bool { return mayChange(who, e) })
+					isTouched := mayBeUnknown || slices.ContainsFunc(students, func(who string) bool { return mayChange(who, e) })
 					if now := after.uploads[e]; now != was && !isTouched {
 						t.Errorf("the upload of %s has changed from %s to %s", e, was, now)
 					}

@@ -155,7 +155,7 @@ func (t *term) writeCourse(s story) {
 
 // handIn writes a file, in Moodle into the download with that name, and returns its path.
 func (t *term) handIn(platform, download string, h handIn) string {
-	v, file, week := fakeVerdict{Score: h.score, Day: h.day}, fullName(h.exercise)+".ipynb", slices.Index(assigned, h.exercise)+1
+	v, week := fakeVerdict{Score: h.score, Day: h.day}, slices.Index(assigned, h.exercise)+1
 	if h.exercise == theQuiz {
 		v.Author = &quiz.Student{ID: idOf(h.who), Name: nameOf(h.who), Resit: h.resit}
 	}
@@ -165,6 +165,17 @@ func (t *term) handIn(platform, download string, h handIn) string {
 	}
 	// Git must see a change on each day, and must not take one exercise for a copy of another.
 	text += strings.Repeat(strings.Repeat(" ", 10+week)+"\n", 50+h.day)
+	path := h.path(platform, download)
+	t.write(path, text)
+	if platform == "git" {
+		t.commit("repositories/"+idOf(h.who), noon(h.day).Format(time.DateOnly))
+	}
+	return path
+}
+
+// path returns where a platform puts the file.
+func (h handIn) path(platform, download string) string {
+	file, week := fullName(h.exercise)+".ipynb", slices.Index(assigned, h.exercise)+1
 	path := idOf(h.who) + "/" + file
 	switch marker := map[bool]string{true: "LATE_"}[h.day > deadline]; platform {
 	case "blackboard":
@@ -176,10 +187,6 @@ func (t *term) handIn(platform, download string, h handIn) string {
 	}
 	if path = h.exercise + "/" + path; platform == "git" {
 		path = "repositories" + strings.TrimPrefix(path, h.exercise)
-	}
-	t.write("in/"+path, text)
-	if platform == "git" {
-		t.commit("repositories/"+idOf(h.who), noon(h.day).Format(time.DateOnly))
 	}
 	return "in/" + path
 }
