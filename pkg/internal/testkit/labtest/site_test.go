@@ -326,10 +326,6 @@ func TestSiteRunsAllNotebooks(t *testing.T) {
 	sample.Slow(t)
 	t.Parallel()
 	lab, _ := visit(t)
-	// Chromium would keep the responses for the driver, which adds to the memory of this long visit.
-	if _, err := chromedp.Call(lab.browser, network.Disable, struct{}{}); err != nil {
-		t.Fatal(err)
-	}
 	const watch = `(window.firstCells ??= []).push(new WeakRef(panel.content.widgets[0]))`
 	evaluate[int](lab.follow(exercise), watch)
 	for _, path := range []string{startHere, exercise} {

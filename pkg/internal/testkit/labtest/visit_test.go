@@ -20,6 +20,7 @@ import (
 	"time"
 
 	"github.com/chromedp/cdproto/log"
+	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/chromedp"
 
 	"github.com/faultline-go/faultline/pkg/cli"
@@ -75,6 +76,10 @@ func visit(t *testing.T) (*Lab, *httptest.Server) {
 	l.startBrowser()
 	// While its log is enabled, Chromium keeps each element that an entry names, and with it a closed notebook.
 	if _, err := chromedp.Call(l.browser, log.Disable, struct{}{}); err != nil {
+		t.Fatal(err)
+	}
+	// Chromium would also keep every response for the driver, which a student's browser does not.
+	if _, err := chromedp.Call(l.browser, network.Disable, struct{}{}); err != nil {
 		t.Fatal(err)
 	}
 	peak := make(chan int)
