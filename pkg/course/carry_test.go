@@ -80,7 +80,10 @@ func openKernel(t *testing.T) *program.Book {
 	}
 	const library = "github.com/faultline-go/faultline/pkg/"
 	own := func(context.Context) ([]string, error) {
-		return []string{filepath.Dir(wallet.Exercise.Package), wallet.Exercise.Package, fullnode.Exercise.Package, library + "sim", library + "nb"}, nil
+		return []string{
+			filepath.Dir(wallet.Exercise.Package), wallet.Exercise.Package, fullnode.Exercise.Package,
+			library + "exercise/lamportclock", library + "lesson", library + "sim", library + "nb",
+		}, nil
 	}
 	tools, err := toolchain.Open(t.Context(), toolchain.Options{Go: goCommand, Root: rootOf(t), Index: filepath.Join(t.TempDir(), "index"), Packages: own})
 	if err != nil {

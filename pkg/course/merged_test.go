@@ -94,3 +94,24 @@ func TestAMergedEarlierPartIsCarried(t *testing.T) {
 		t.Errorf("%d lines are graded instead of %d", len(got), len(want))
 	}
 }
+
+// The grader takes the lowest declaration, so a check must not prefer one in its own cell.
+func TestMergedCheckTakesTheLowestDeclaration(t *testing.T) {
+	sample.Slow(t)
+	kernel, p := openKernel(t), solvedProject(t)
+	attempt := func(id string) *notebook.Cell {
+		source := fmt.Sprintf("func (p *Process) tick(env sim.Env) { env.Output(%q) }", "from "+id)
+		return &notebook.Cell{Type: notebook.Code, ID: id, Source: source}
+	}
+	own, other := attempt("own"), attempt("other")
+	own.Source += "\n\n%%\nnb.Card(lamportclock.Check(new(Process), Before))"
+	for _, cells := range [][]*notebook.Cell{{own, other}, {other, own}} {
+		n := readNotebook(t, "solutions", lamportclock.Exercise.Name)
+		n.Cells = append(n.Cells, cells...)
+		out := kernel.Run(program.Run{ID: own.ID, Number: 99, Source: own.Source, Notebook: sentToKernel(t, n, p)})
+		upper, lower := `"from `+cells[0].ID, `"from `+cells[1].ID
+		if file := string(out.File); strings.Contains(file, upper) || !strings.Contains(file, lower) {
+			t.Errorf("the check does not take the declaration in the cell %q: %v", cells[1].ID, out.Problems)
+		}
+	}
+}

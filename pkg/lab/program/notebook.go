@@ -183,6 +183,7 @@ func (b *Book) runGraded(cells []GradedCell, r Run) Outcome {
 		switch {
 		case c.ID == r.ID: // the check may have been merged with an answer, which may now have stubs
 			r.Source = c.Source
+			graded.add(r.page())
 		case cell.Err != nil && c.Solution:
 			unparsed = append(unparsed, cell.Syntax()[0])
 		case cell.Err != nil:
@@ -194,7 +195,7 @@ func (b *Book) runGraded(cells []GradedCell, r Run) Outcome {
 	if len(unparsed) > 0 {
 		return Outcome{Problems: unparsed}
 	}
-	graded.add(r.page())
+	graded.add(r.page()) // it becomes the current page, and keeps its place
 	out := graded.runLast(r)
 	out.Notes = append(notes, out.Notes...)
 	if _, hint := WithStandIn(cells); hint != "" && out.File != nil {

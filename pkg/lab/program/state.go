@@ -39,13 +39,17 @@ func (b *Book) read() *state {
 		s.units = append(s.units, c.Units...)
 		s.imports = append(s.imports, c.Imports...)
 	}
+	byPlace := func(a, b *Unit) int { return cmp.Compare(a.Cell.place, b.Cell.place) }
+	if b.complete && !b.isView { // the grader takes the lowest declaration, whichever cell is being run
+		slices.SortStableFunc(s.units, byPlace)
+	}
 	s.noteRedeclarations()
 	Latest(s.units)
 	if b.isView {
 		dropRepeated(s.units)
 	}
 	s.units = slices.DeleteFunc(s.units, func(u *Unit) bool { return u.Dropped })
-	slices.SortStableFunc(s.units, func(a, b *Unit) int { return cmp.Compare(a.Cell.place, b.Cell.place) })
+	slices.SortStableFunc(s.units, byPlace)
 	slices.SortStableFunc(s.imports, func(a, b Import) int { return cmp.Compare(a.Cell.place, b.Cell.place) })
 	s.put(func(u *Unit) bool { return u.err != nil })
 	return s
