@@ -61,14 +61,17 @@ type Result struct {
 
 // Fail marks the check as failed, and writes Message from what happened, the
 // seed and time of the failing run, and what was expected. Set Seed and At first.
+// Either is left out if it is 0, as it is when it is not known.
 func (r *Result) Fail(happened, expected string) {
 	word, _, _ := strings.Cut(happened, " ")
 	if first, size := utf8.DecodeRuneInString(happened); size > 0 && !strings.ContainsAny(word, "0123456789") { // n1 keeps its name
 		happened = string(unicode.ToUpper(first)) + happened[size:]
 	}
 	r.Passed, r.Happened, r.Expected, r.Message = false, happened, expected, happened
-	if r.Seed != 0 {
+	if r.Seed != 0 && r.At != 0 {
 		r.Message += fmt.Sprintf(" Seed %d, at %v.", r.Seed, r.At.Round(time.Microsecond))
+	} else if r.Seed != 0 {
+		r.Message += fmt.Sprintf(" Seed %d.", r.Seed)
 	}
 	r.Message = strings.TrimSpace(r.Message + wording.Expected + " " + expected)
 }

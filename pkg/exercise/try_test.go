@@ -67,7 +67,7 @@ func TestNonsense(t *testing.T) {
 		node node
 		want string
 	}{
-		"nothing":       {node{}, "Not both did. Seed 1, at 0s. Expected: Both nodes output something."},
+		"nothing":       {node{}, "Not both did. Seed 1. Expected: Both nodes output something."},
 		"panic":         {start(func(sim.Env) { panic("oops") }), "Node panicked in Start: oops."},
 		"nil map":       {start(func(sim.Env) { (&counts{}).add() }), "assignment to entry in nil map."},
 		"pointer":       {start(func(env sim.Env) { env.Send(1-env.ID(), &hello{}) }), "*exercise.hello is a pointer"},
@@ -100,6 +100,9 @@ func TestNodeThatNeverReturns(t *testing.T) {
 	if r := report.Results; len(r) != 2 || r[0].Passed || r[1].Passed ||
 		r[0].Happened != "Node.Start did not return within 300ms." || r[0].Seed != 1 || r[1].Happened != "Node.Start did not return within 75ms." {
 		t.Errorf("%+v", r)
+	}
+	if message := report.Results[0].Message; !strings.Contains(message, " Seed 1. ") {
+		t.Errorf("the time is not known, but the message is %q", message)
 	}
 }
 
