@@ -10,8 +10,8 @@ import (
 const (
 	adviseMap    = "the effects are the same but their order differs: does the node range over a map? Go through the keys in sorted order"
 	adviseClock  = "the values look like the time of day: use env.Now or env.Elapsed, not the time package"
-	adviseMemory = "the values carry over from run to run: some memory outlives a run, such as a package-level variable or one that all nodes share; keep all state in the Node that newNode makes"
-	adviseFirst  = "only the first run differs: some memory outlives a run, such as a package-level variable or one that all nodes share; keep all state in the Node that newNode makes"
+	adviseMemory = "the values carry over from run to run: some memory outlives a run, such as a package-level variable or one that all nodes share; keep all state in the fields of each node"
+	adviseFirst  = "only the first run differs: some memory outlives a run, such as a package-level variable or one that all nodes share; keep all state in the fields of each node"
 	adviseRandom = "draw from env.Rand, not from math/rand or crypto/rand; and do not take the first key of a map range, measure time, or keep state from one run to the next"
 )
 

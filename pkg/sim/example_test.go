@@ -295,5 +295,5 @@ func ExampleDeterministic() {
 	fmt.Println(sim.Deterministic(sim.Config{Nodes: 2}, func(sim.ID) sim.Node { return forgetful{} }, second))
 	// Output:
 	// <nil>
-	// seed 0: not deterministic: two runs first differ at event 1, at 0s: n0, in Start, did Output(1) in one run and Output(3) in the other: the values carry over from run to run: some memory outlives a run, such as a package-level variable or one that all nodes share; keep all state in the Node that newNode makes
+	// seed 0: not deterministic: two runs first differ at event 1, at 0s: n0, in Start, did Output(1) in one run and Output(3) in the other: the values carry over from run to run: some memory outlives a run, such as a package-level variable or one that all nodes share; keep all state in the fields of each node
 }
