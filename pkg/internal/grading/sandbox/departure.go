@@ -28,7 +28,7 @@ func departure(err error, i *instance) (what, hint string) {
 	case errors.Is(err, errMemory), errors.Is(err, errExports):
 		return "broke the sandbox's rules: " + err.Error(), ""
 	case strings.Contains(said, "stack overflow"), strings.Contains(said, "morestack"), strings.Contains(err.Error(), "stack overflow"):
-		return "called functions too deeply (stack overflow)", "Is there a recursion that never ends?"
+		return "called functions too deeply (stack overflow)", "Is there a recursion that never ends? If it is only very deep, replace it with a loop."
 	case strings.Contains(said, "out of memory"), strings.Contains(said, "cannot allocate memory"):
 		return fmt.Sprintf("needed more than %d MB of memory", memoryPages/16), quota.MemoryHint
 	case strings.Contains(said, "all goroutines are asleep"):
