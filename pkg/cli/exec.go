@@ -27,7 +27,8 @@ func newExec() *cobra.Command {
 		Short: "Execute notebooks, each in a fresh kernel; fail on any failing cell",
 		Long: `Exec executes notebooks, each in a fresh kernel. If a cell fails, it prints the text
 that the cells have output so far, and leaves the file as it was. A wrong answer to an
-exercise does not make its check cell fail, so use grade for that.`,
+exercise makes a cell fail only if it does not compile, or ends the program as a stack
+overflow does. Use grade to judge answers.`,
 		Args: cobra.MinimumNArgs(1),
 		RunE: func(cmd *cobra.Command, paths []string) error {
 			if options.Timeout < time.Second {
