@@ -6,12 +6,15 @@ import (
 	"time"
 )
 
+// lastingMemory is a cause that shows in two ways.
+const lastingMemory = "some memory outlives a run, such as a package-level variable or one that all nodes share; keep all state in the fields of each node"
+
 // The advice of Deterministic, one text for each common cause.
 const (
 	adviseMap    = "the effects are the same but their order differs: does the node range over a map? Go through the keys in sorted order"
 	adviseClock  = "the values look like the time of day: use env.Now or env.Elapsed, not the time package"
-	adviseMemory = "the values carry over from run to run: some memory outlives a run, such as a package-level variable or one that all nodes share; keep all state in the fields of each node"
-	adviseFirst  = "only the first run differs: some memory outlives a run, such as a package-level variable or one that all nodes share; keep all state in the fields of each node"
+	adviseMemory = "the values carry over from run to run: " + lastingMemory
+	adviseFirst  = "only the first run differs: " + lastingMemory
 	adviseRandom = "draw from env.Rand, not from math/rand or crypto/rand; and do not take the first key of a map range, measure time, or keep state from one run to the next"
 )
 
